@@ -154,8 +154,10 @@ struct RoleTests {
                     continue
                 }
                 #expect(answer.status == refusal, "\(method) \(route.path)")
+                // The page for joining offers an open class by name.
+                let body = answer.body.replacing("Join Autumn term without a code", with: "")
                 for secret in ["Learner 07", "Autumn term", labClass.code.description] {
-                    #expect(!answer.body.contains(secret), "\(method) \(route.path)")
+                    #expect(!body.contains(secret), "\(method) \(route.path)")
                 }
             }
         }

@@ -30,8 +30,8 @@ def test_a_course_leaves_the_labs_of_another_alone(browser, shared_site, assert_
     follow(instructor, "Save")
     assert dates() == weekly == ["2090-10-02T18:00", "2090-10-09T18:00"]
     assert "Due Mon 2 Oct 2090, 18:00" in page.locator("[data-course=operations]").inner_text()
-    assert_accessible(instructor, "Two courses that share labs")
     screenshot(instructor, "shared-labs")
+    assert_accessible(instructor, "Two courses that share labs")
 
     # This lab has its controls in a third course, but was assigned through the second.
     set_date("MongoDB at scale", "2091-01-08T18:00")
@@ -56,8 +56,8 @@ def test_a_learner_in_the_wrong_class_finds_the_right_one(browser, shared_site, 
     code = instructor.page.locator(".join-code").first.inner_text()
 
     learner.open("/")
-    assert_accessible(learner, "The code comes first")
     screenshot(learner, "code-first")
+    assert_accessible(learner, "The code comes first")
     follow(learner, "Join My class without a code", "link")
     learner.field("Name").fill("Learner 07")
     follow(learner, "Join")
@@ -66,12 +66,12 @@ def test_a_learner_in_the_wrong_class_finds_the_right_one(browser, shared_site, 
     learner.open(f"/join/{code}")
     follow(learner, "Join as Learner 07")
     assert "does not count in Spring" in learner.page.locator(".continue").inner_text()
-    assert_accessible(learner, "Continue in another class")
     screenshot(learner, "continue-elsewhere")
+    assert_accessible(learner, "Continue in another class")
     follow(learner, "Continue", "link")
-    assert learner.page.locator("#deadline").inner_text() == "My class"
-    assert_accessible(learner, "A lab in another class")
+    assert learner.page.locator("#deadline").inner_text().startswith("My class")
     screenshot(learner, "lab-elsewhere")
+    assert_accessible(learner, "A lab in another class")
     follow(learner, "Open it in Spring", "link")
     assert learner.page.locator("#deadline").inner_text().startswith("Spring · Due")
     assert not learner.faults

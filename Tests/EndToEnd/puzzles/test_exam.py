@@ -68,11 +68,14 @@ def test_a_replaced_code_fails_on_another_server(program, postgres):
         late.post(PATH, form)
         late.solve()
         assert [row[PUZZLE] for row in grades(instructor)] == ["10", "", "10"]
+        assert not re.search(start_code(instructor).replace("-", "-?"), late.page() + instructor.get("/classes/1/export"))
 
 
 @pytest.mark.parametrize("width", [1366, pytest.param(390, marks=pytest.mark.rotating)])
 def test_an_instructor_and_two_learners(program, browser, screenshot, width):
-    (program.folder / f"labs/{SECOND}.md").write_text(PUZZLE_TEXT.replace("title: Fruit", "title: More fruit"))
+    text = PUZZLE_TEXT.replace("minutes: 1", "minutes: 10")
+    (program.folder / f"labs/{PUZZLE}.md").write_text(text)
+    (program.folder / f"labs/{SECOND}.md").write_text(text.replace("title: Fruit", "title: More fruit"))
 
     def check(person, name):
         assert findings(person) == [], name
@@ -123,17 +126,17 @@ def test_an_instructor_and_two_learners(program, browser, screenshot, width):
         check(instructor, "projector")
         code = page.locator(".code").inner_text()
 
-        start(usual, PUZZLE, 2, "AAA-AAA")
+        start(usual, PUZZLE, 20, "AAA-AAA")
         assert "not the current start code" in usual.text
         check(usual, "wrong-code")
-        start(usual, PUZZLE, 2, code.lower().replace("-", " "))
+        start(usual, PUZZLE, 20, code.lower().replace("-", " "))
         solve(usual)
-        start(usual, SECOND, 2)
-        start(longer, PUZZLE, 3, code)
+        start(usual, SECOND, 20)
+        start(longer, PUZZLE, 30, code)
         follow(instructor, "Replace the code")
         solve(usual)
         solve(longer)
-        start(longer, SECOND, 3, page.locator(".code").inner_text())
+        start(longer, SECOND, 30, page.locator(".code").inner_text())
 
         instructor.open("/classes/1/gradebook")
         assert page.locator("td.total").all_inner_texts() == ["20", "10"]

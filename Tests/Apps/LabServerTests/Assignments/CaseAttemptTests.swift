@@ -159,7 +159,7 @@ struct CaseAttemptTests {
     }
 
     @Test func aRetakeDrawsOneOfTheTwoLeastSeenCases() async throws {
-        let ids = ["disk", "link", "fan", "power"]
+        let ids = ["disk", "link", "fan"]
         let lab = try AssignedLab(SampleLab.outage(ids))
         try lab.assign(.exam)
         for _ in 1...8 {

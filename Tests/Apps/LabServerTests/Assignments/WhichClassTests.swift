@@ -57,6 +57,7 @@ struct WhichClassTests {
             #expect(page.link("Open it in Spring") == "\(AssignedLab.path)?class=\(spring)")
         }
         #expect(try await home().body.contains("In progress in My class"))
+        #expect(try await lab.get(here).body.contains("not counted in <bdi>Spring"))
         let there = try await lab.get("?class=\(spring)")
         #expect(there.text(after: "id=\"deadline\"", "<bdi>") == "Spring")
         #expect(!there.body.contains("does not count"))

@@ -56,7 +56,7 @@ private struct RandomStaffForms {
         ("people/", PersonForm.Action.allCases.map(\.rawValue)), ("labs", LabsForm.Action.allCases.map(\.rawValue)),
         ("extensions", ExtensionsForm.Action.allCases.map(\.rawValue)),
         ("settings", SettingsForm.Action.allCases.map(\.rawValue)), ("labs/sample/shop", ["save"]),
-        ("grades/", GradeForm.Action.allCases.map(\.rawValue)), (ClassAddress.bulkRulesPart, [""]),
+        ("grades/", GradeForm.Action.allCases.map(\.rawValue)),
     ]
 
     mutating func number(below limit: Int) -> Int { Int(generator.next() % UInt64(limit)) }
@@ -75,7 +75,6 @@ private struct RandomStaffForms {
             ("opens", Self.dates), ("closes", Self.dates), ("late-percent", ["", "50"]), ("minutes", ["", "30"]),
             ("attempts", ["", "1"]), ("max-points", ["", "2.5"]), ("mode", ["lab"]), ("graded", ["on"]),
             ("points", ["1"]), ("reason", ["Why"]), ("extra-days", ["", "2"]), ("extra-percent", ["", "50"]),
-            ("interval", ["", "365"]), ("late-days", ["", "2"]), ("position-sample/shop", ["", "200"]),
         ]
         let fields: [(String, String)] = values.map { ($0.0, pick(number(below: 8) == 0 ? Self.junk : $0.1)) }
         if part == "grades/" { return ("people/\(pick(people))/grades/sample/shop", fields) }

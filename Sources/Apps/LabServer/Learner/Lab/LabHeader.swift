@@ -62,7 +62,10 @@ struct LabHeader {
             let isUnassigned = access.attendsClass && page.puzzle == nil
             return isUnassigned ? "<p id=\"deadline\" class=\"facts\">Not assigned</p>" : nil
         }
-        let status = status(in: enrolment, now: WallTime.now())
+        var status = status(in: enrolment, now: WallTime.now())
+        if status == nil, let other = page.classWithoutCredit {
+            status = ("not counted in <bdi>\(other.name)</bdi>", "tag warn")
+        }
         guard access.hasSeveralClasses else { return status.map { link(to: page.address, $0.text, style: $0.style) } }
         let text: Markup = "<bdi>\(enrolment.className)</bdi>\(status.map { " · \($0.text)" })"
         return link(to: page.address, text, style: status?.style ?? "facts")
