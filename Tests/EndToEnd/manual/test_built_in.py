@@ -56,7 +56,7 @@ def test_staff_pages_link_to_existing_sections(manual):
     ("chunk meaning", "learn/Terms#chunk"),
     ("sign up", "teach/Classes#invite-learners"),
     ("backup", "operate/Stores"),
-    ("rules of an exam", "teach/Assignments#exams"),
+    ("rules of an exam", "teach/Assignments#during-and-after-an-exam"),
     ("How do I give extra time?", "teach/Assignments#dates-and-extra-time"),
     ("export grades to Canvas", "teach/Grades#canvas-and-moodle"),
     ("delete a learner", "teach/Privacy#deletion"),
