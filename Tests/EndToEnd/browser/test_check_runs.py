@@ -175,7 +175,7 @@ def test_an_exam_withholds_the_run(browser, program):
         person.type(":scene check")
         assert NOTHING in person.text
         person.open(PATH + "?check=1")
-        assert "Pages are slow." in person.text and "check saw" not in person.text
+        assert "Pages are slow." in person.text and "check saw" not in person.text and "This test" not in person.text
         assert person.context.request.get(PATH + "/film?check=1").status == 404
         person.open(PATH + "?scene=requests")
         expect(person.page.locator("#scene-tabs, [data-scene=requests]")).to_have_count(0)

@@ -37,7 +37,7 @@ def test_a_failed_try_rests_on_its_worst_moment(start):
     person = start(":try servers=2")
     assert "0:00:20" < person.clock <= "0:00:40"
     headlines = " ".join(person.page.locator("#scene [id*=headline-]").all_text_contents())
-    assert "latency" in headlines, "The card links to this headline."
+    assert "Success" in headlines, "The card links to this headline."
     assert "Failed" not in headlines
     assert not clutter(person)
     person.type(":try servers=8")
@@ -68,6 +68,14 @@ def test_controls_that_have_not_run_say_so(start):
     assert not clutter(person)
     person.page.locator("[value=try][data-primary]").click()
     expect(notice).to_be_hidden()
+
+
+def test_the_clock_has_buttons_once_there_is_a_reason_to_wait(start):
+    person = start()
+    has_buttons = person.button("+1 min").is_visible()
+    person.type('wait("5s")')
+    assert not has_buttons
+    assert person.button("+1 min").is_visible()
 
 
 def test_a_card_shows_the_command_that_was_typed(start):

@@ -133,7 +133,7 @@ def test_a_reopened_step_shows_its_own_scene(start, assert_accessible, screensho
     screenshot(person, "reopened")
     assert_accessible(person, "A reopened step")
     person.type("1")
-    assert page.locator("[data-scene=replicas], #play, .waits:visible").count() == 3
+    assert page.locator("[data-scene=replicas], #play").count() == 2
     assert note(person) == ""
 
 

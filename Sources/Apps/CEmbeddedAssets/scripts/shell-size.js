@@ -55,6 +55,8 @@ function logHeight(lines) {
   return Math.ceil(Math.min(whole, lines * line)) + pixels(log, 'margin-top')
 }
 
+const isReplyCramped = () => lastEntry()?.matches('[data-whole]') && heightOf(log) < logHeight(REPLY_LINES - 1)
+
 // The heights of the table with none, one, two or more rows, including the gap above it.
 function tableHeights(gap) {
   const table = byId('tries')
@@ -215,7 +217,7 @@ document.addEventListener('click', ({ target }) => {
   } else if (target.closest?.('#entries > :not([data-whole]) > .typed')) {
     target.closest('li').toggleAttribute('data-whole', true)
     if (target.closest('li') === lastEntry()) showLastEntry({ isInUse: true })
-  } else if (target.matches?.('#command') && isCut('log')) {
+  } else if (target.matches?.('#command') && (isCut('log') || isReplyCramped())) {
     showLastEntry({ isInUse: true })
   } else if (isReading && target.closest?.('#sandbox, #editors, [data-card]')) {
     // A part must not move away from the menu that this click opens.
