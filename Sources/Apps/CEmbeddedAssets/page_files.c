@@ -160,290 +160,286 @@ static const unsigned char file_38[] = {
 };
 
 static const unsigned char file_39[] = {
-#embed "scripts/primary-button.js"
-};
-
-static const unsigned char file_40[] = {
 #embed "scripts/prose.js"
 };
 
-static const unsigned char file_41[] = {
+static const unsigned char file_40[] = {
 #embed "scripts/recorded-page.js"
 };
 
-static const unsigned char file_42[] = {
+static const unsigned char file_41[] = {
 #embed "scripts/recorded-states.js"
 };
 
-static const unsigned char file_43[] = {
+static const unsigned char file_42[] = {
 #embed "scripts/recording-start.js"
 };
 
-static const unsigned char file_44[] = {
+static const unsigned char file_43[] = {
 #embed "scripts/recording.js"
 };
 
-static const unsigned char file_45[] = {
+static const unsigned char file_44[] = {
 #embed "scripts/replays.js"
 };
 
-static const unsigned char file_46[] = {
+static const unsigned char file_45[] = {
 #embed "scripts/requests.js"
 };
 
-static const unsigned char file_47[] = {
+static const unsigned char file_46[] = {
 #embed "scripts/review.js"
 };
 
-static const unsigned char file_48[] = {
+static const unsigned char file_47[] = {
 #embed "scripts/scene-layout.js"
 };
 
-static const unsigned char file_49[] = {
+static const unsigned char file_48[] = {
 #embed "scripts/server-queue.js"
 };
 
-static const unsigned char file_50[] = {
+static const unsigned char file_49[] = {
 #embed "scripts/shell-size.js"
 };
 
-static const unsigned char file_51[] = {
+static const unsigned char file_50[] = {
 #embed "scripts/shortcuts.js"
 };
 
-static const unsigned char file_52[] = {
+static const unsigned char file_51[] = {
 #embed "scripts/site.js"
 };
 
-static const unsigned char file_53[] = {
+static const unsigned char file_52[] = {
 #embed "scripts/spotlight.js"
 };
 
-static const unsigned char file_54[] = {
+static const unsigned char file_53[] = {
 #embed "scripts/stage.js"
 };
 
-static const unsigned char file_55[] = {
+static const unsigned char file_54[] = {
 #embed "scripts/status.js"
 };
 
-static const unsigned char file_56[] = {
+static const unsigned char file_55[] = {
 #embed "scripts/suggestions.js"
 };
 
-static const unsigned char file_57[] = {
+static const unsigned char file_56[] = {
 #embed "scripts/tasks.js"
 };
 
-static const unsigned char file_58[] = {
+static const unsigned char file_57[] = {
 #embed "scripts/text-field.js"
 };
 
-static const unsigned char file_59[] = {
+static const unsigned char file_58[] = {
 #embed "scripts/tiles.js"
 };
 
-static const unsigned char file_60[] = {
+static const unsigned char file_59[] = {
 #embed "scripts/tries.js"
 };
 
-static const unsigned char file_61[] = {
+static const unsigned char file_60[] = {
 #embed "scripts/tween.js"
 };
 
-static const unsigned char file_62[] = {
+static const unsigned char file_61[] = {
 #embed "scripts/written.js"
 };
 
-static const unsigned char file_63[] = {
+static const unsigned char file_62[] = {
 #embed "styles/account.css"
 };
 
-static const unsigned char file_64[] = {
+static const unsigned char file_63[] = {
 #embed "styles/assignments.css"
 };
 
-static const unsigned char file_65[] = {
+static const unsigned char file_64[] = {
 #embed "styles/banner.css"
 };
 
-static const unsigned char file_66[] = {
+static const unsigned char file_65[] = {
 #embed "styles/base.css"
 };
 
-static const unsigned char file_67[] = {
+static const unsigned char file_66[] = {
 #embed "styles/board.css"
 };
 
-static const unsigned char file_68[] = {
+static const unsigned char file_67[] = {
 #embed "styles/cards.css"
 };
 
-static const unsigned char file_69[] = {
+static const unsigned char file_68[] = {
 #embed "styles/catalogue.css"
 };
 
-static const unsigned char file_70[] = {
+static const unsigned char file_69[] = {
 #embed "styles/charts.css"
 };
 
-static const unsigned char file_71[] = {
+static const unsigned char file_70[] = {
 #embed "styles/cheat-sheet.css"
 };
 
-static const unsigned char file_72[] = {
+static const unsigned char file_71[] = {
 #embed "styles/class.css"
 };
 
-static const unsigned char file_73[] = {
+static const unsigned char file_72[] = {
 #embed "styles/constraints.css"
 };
 
-static const unsigned char file_74[] = {
+static const unsigned char file_73[] = {
 #embed "styles/dashboard.css"
 };
 
-static const unsigned char file_75[] = {
+static const unsigned char file_74[] = {
 #embed "styles/demo.css"
 };
 
-static const unsigned char file_76[] = {
+static const unsigned char file_75[] = {
 #embed "styles/editor.css"
 };
 
-static const unsigned char file_77[] = {
+static const unsigned char file_76[] = {
 #embed "styles/exercises.css"
 };
 
-static const unsigned char file_78[] = {
+static const unsigned char file_77[] = {
 #embed "styles/grade.css"
 };
 
-static const unsigned char file_79[] = {
+static const unsigned char file_78[] = {
 #embed "styles/gradebook.css"
 };
 
-static const unsigned char file_80[] = {
+static const unsigned char file_79[] = {
 #embed "styles/growing.css"
 };
 
-static const unsigned char file_81[] = {
+static const unsigned char file_80[] = {
 #embed "styles/guide.css"
 };
 
-static const unsigned char file_82[] = {
+static const unsigned char file_81[] = {
 #embed "styles/handout-print.css"
 };
 
-static const unsigned char file_83[] = {
+static const unsigned char file_82[] = {
 #embed "styles/handout.css"
 };
 
-static const unsigned char file_84[] = {
+static const unsigned char file_83[] = {
 #embed "styles/header.css"
 };
 
-static const unsigned char file_85[] = {
+static const unsigned char file_84[] = {
 #embed "styles/help.css"
 };
 
-static const unsigned char file_86[] = {
+static const unsigned char file_85[] = {
 #embed "styles/images.css"
 };
 
-static const unsigned char file_87[] = {
+static const unsigned char file_86[] = {
 #embed "styles/keys.css"
 };
 
-static const unsigned char file_88[] = {
+static const unsigned char file_87[] = {
 #embed "styles/lab-picker.css"
 };
 
-static const unsigned char file_89[] = {
+static const unsigned char file_88[] = {
 #embed "styles/layout.css"
 };
 
-static const unsigned char file_90[] = {
+static const unsigned char file_89[] = {
 #embed "styles/live-sandbox.css"
 };
 
-static const unsigned char file_91[] = {
+static const unsigned char file_90[] = {
 #embed "styles/managing.css"
 };
 
-static const unsigned char file_92[] = {
+static const unsigned char file_91[] = {
 #embed "styles/manual.css"
 };
 
-static const unsigned char file_93[] = {
+static const unsigned char file_92[] = {
 #embed "styles/packs.css"
 };
 
-static const unsigned char file_94[] = {
+static const unsigned char file_93[] = {
 #embed "styles/phone.css"
 };
 
-static const unsigned char file_95[] = {
+static const unsigned char file_94[] = {
 #embed "styles/pipeline.css"
 };
 
-static const unsigned char file_96[] = {
+static const unsigned char file_95[] = {
 #embed "styles/preview.css"
 };
 
-static const unsigned char file_97[] = {
+static const unsigned char file_96[] = {
 #embed "styles/prose.css"
 };
 
-static const unsigned char file_98[] = {
+static const unsigned char file_97[] = {
 #embed "styles/questions.css"
 };
 
-static const unsigned char file_99[] = {
+static const unsigned char file_98[] = {
 #embed "styles/recording.css"
 };
 
-static const unsigned char file_100[] = {
+static const unsigned char file_99[] = {
 #embed "styles/results.css"
 };
 
-static const unsigned char file_101[] = {
+static const unsigned char file_100[] = {
 #embed "styles/review.css"
 };
 
-static const unsigned char file_102[] = {
+static const unsigned char file_101[] = {
 #embed "styles/sandbox.css"
 };
 
-static const unsigned char file_103[] = {
+static const unsigned char file_102[] = {
 #embed "styles/shell.css"
 };
 
-static const unsigned char file_104[] = {
+static const unsigned char file_103[] = {
 #embed "styles/stage.css"
 };
 
-static const unsigned char file_105[] = {
+static const unsigned char file_104[] = {
 #embed "styles/step.css"
 };
 
-static const unsigned char file_106[] = {
+static const unsigned char file_105[] = {
 #embed "styles/summary.css"
 };
 
-static const unsigned char file_107[] = {
+static const unsigned char file_106[] = {
 #embed "styles/tasks.css"
 };
 
-static const unsigned char file_108[] = {
+static const unsigned char file_107[] = {
 #embed "styles/tiles.css"
 };
 
-static const unsigned char file_109[] = {
+static const unsigned char file_108[] = {
 #embed "styles/tries.css"
 };
 
-static const unsigned char file_110[] = {
+static const unsigned char file_109[] = {
 #embed "styles/written.css"
 };
 
@@ -487,78 +483,77 @@ static const struct page_file files[] = {
     {"scripts/personal-link.js", file_36, sizeof file_36},
     {"scripts/player.js", file_37, sizeof file_37},
     {"scripts/preview.js", file_38, sizeof file_38},
-    {"scripts/primary-button.js", file_39, sizeof file_39},
-    {"scripts/prose.js", file_40, sizeof file_40},
-    {"scripts/recorded-page.js", file_41, sizeof file_41},
-    {"scripts/recorded-states.js", file_42, sizeof file_42},
-    {"scripts/recording-start.js", file_43, sizeof file_43},
-    {"scripts/recording.js", file_44, sizeof file_44},
-    {"scripts/replays.js", file_45, sizeof file_45},
-    {"scripts/requests.js", file_46, sizeof file_46},
-    {"scripts/review.js", file_47, sizeof file_47},
-    {"scripts/scene-layout.js", file_48, sizeof file_48},
-    {"scripts/server-queue.js", file_49, sizeof file_49},
-    {"scripts/shell-size.js", file_50, sizeof file_50},
-    {"scripts/shortcuts.js", file_51, sizeof file_51},
-    {"scripts/site.js", file_52, sizeof file_52},
-    {"scripts/spotlight.js", file_53, sizeof file_53},
-    {"scripts/stage.js", file_54, sizeof file_54},
-    {"scripts/status.js", file_55, sizeof file_55},
-    {"scripts/suggestions.js", file_56, sizeof file_56},
-    {"scripts/tasks.js", file_57, sizeof file_57},
-    {"scripts/text-field.js", file_58, sizeof file_58},
-    {"scripts/tiles.js", file_59, sizeof file_59},
-    {"scripts/tries.js", file_60, sizeof file_60},
-    {"scripts/tween.js", file_61, sizeof file_61},
-    {"scripts/written.js", file_62, sizeof file_62},
-    {"styles/account.css", file_63, sizeof file_63},
-    {"styles/assignments.css", file_64, sizeof file_64},
-    {"styles/banner.css", file_65, sizeof file_65},
-    {"styles/base.css", file_66, sizeof file_66},
-    {"styles/board.css", file_67, sizeof file_67},
-    {"styles/cards.css", file_68, sizeof file_68},
-    {"styles/catalogue.css", file_69, sizeof file_69},
-    {"styles/charts.css", file_70, sizeof file_70},
-    {"styles/cheat-sheet.css", file_71, sizeof file_71},
-    {"styles/class.css", file_72, sizeof file_72},
-    {"styles/constraints.css", file_73, sizeof file_73},
-    {"styles/dashboard.css", file_74, sizeof file_74},
-    {"styles/demo.css", file_75, sizeof file_75},
-    {"styles/editor.css", file_76, sizeof file_76},
-    {"styles/exercises.css", file_77, sizeof file_77},
-    {"styles/grade.css", file_78, sizeof file_78},
-    {"styles/gradebook.css", file_79, sizeof file_79},
-    {"styles/growing.css", file_80, sizeof file_80},
-    {"styles/guide.css", file_81, sizeof file_81},
-    {"styles/handout-print.css", file_82, sizeof file_82},
-    {"styles/handout.css", file_83, sizeof file_83},
-    {"styles/header.css", file_84, sizeof file_84},
-    {"styles/help.css", file_85, sizeof file_85},
-    {"styles/images.css", file_86, sizeof file_86},
-    {"styles/keys.css", file_87, sizeof file_87},
-    {"styles/lab-picker.css", file_88, sizeof file_88},
-    {"styles/layout.css", file_89, sizeof file_89},
-    {"styles/live-sandbox.css", file_90, sizeof file_90},
-    {"styles/managing.css", file_91, sizeof file_91},
-    {"styles/manual.css", file_92, sizeof file_92},
-    {"styles/packs.css", file_93, sizeof file_93},
-    {"styles/phone.css", file_94, sizeof file_94},
-    {"styles/pipeline.css", file_95, sizeof file_95},
-    {"styles/preview.css", file_96, sizeof file_96},
-    {"styles/prose.css", file_97, sizeof file_97},
-    {"styles/questions.css", file_98, sizeof file_98},
-    {"styles/recording.css", file_99, sizeof file_99},
-    {"styles/results.css", file_100, sizeof file_100},
-    {"styles/review.css", file_101, sizeof file_101},
-    {"styles/sandbox.css", file_102, sizeof file_102},
-    {"styles/shell.css", file_103, sizeof file_103},
-    {"styles/stage.css", file_104, sizeof file_104},
-    {"styles/step.css", file_105, sizeof file_105},
-    {"styles/summary.css", file_106, sizeof file_106},
-    {"styles/tasks.css", file_107, sizeof file_107},
-    {"styles/tiles.css", file_108, sizeof file_108},
-    {"styles/tries.css", file_109, sizeof file_109},
-    {"styles/written.css", file_110, sizeof file_110},
+    {"scripts/prose.js", file_39, sizeof file_39},
+    {"scripts/recorded-page.js", file_40, sizeof file_40},
+    {"scripts/recorded-states.js", file_41, sizeof file_41},
+    {"scripts/recording-start.js", file_42, sizeof file_42},
+    {"scripts/recording.js", file_43, sizeof file_43},
+    {"scripts/replays.js", file_44, sizeof file_44},
+    {"scripts/requests.js", file_45, sizeof file_45},
+    {"scripts/review.js", file_46, sizeof file_46},
+    {"scripts/scene-layout.js", file_47, sizeof file_47},
+    {"scripts/server-queue.js", file_48, sizeof file_48},
+    {"scripts/shell-size.js", file_49, sizeof file_49},
+    {"scripts/shortcuts.js", file_50, sizeof file_50},
+    {"scripts/site.js", file_51, sizeof file_51},
+    {"scripts/spotlight.js", file_52, sizeof file_52},
+    {"scripts/stage.js", file_53, sizeof file_53},
+    {"scripts/status.js", file_54, sizeof file_54},
+    {"scripts/suggestions.js", file_55, sizeof file_55},
+    {"scripts/tasks.js", file_56, sizeof file_56},
+    {"scripts/text-field.js", file_57, sizeof file_57},
+    {"scripts/tiles.js", file_58, sizeof file_58},
+    {"scripts/tries.js", file_59, sizeof file_59},
+    {"scripts/tween.js", file_60, sizeof file_60},
+    {"scripts/written.js", file_61, sizeof file_61},
+    {"styles/account.css", file_62, sizeof file_62},
+    {"styles/assignments.css", file_63, sizeof file_63},
+    {"styles/banner.css", file_64, sizeof file_64},
+    {"styles/base.css", file_65, sizeof file_65},
+    {"styles/board.css", file_66, sizeof file_66},
+    {"styles/cards.css", file_67, sizeof file_67},
+    {"styles/catalogue.css", file_68, sizeof file_68},
+    {"styles/charts.css", file_69, sizeof file_69},
+    {"styles/cheat-sheet.css", file_70, sizeof file_70},
+    {"styles/class.css", file_71, sizeof file_71},
+    {"styles/constraints.css", file_72, sizeof file_72},
+    {"styles/dashboard.css", file_73, sizeof file_73},
+    {"styles/demo.css", file_74, sizeof file_74},
+    {"styles/editor.css", file_75, sizeof file_75},
+    {"styles/exercises.css", file_76, sizeof file_76},
+    {"styles/grade.css", file_77, sizeof file_77},
+    {"styles/gradebook.css", file_78, sizeof file_78},
+    {"styles/growing.css", file_79, sizeof file_79},
+    {"styles/guide.css", file_80, sizeof file_80},
+    {"styles/handout-print.css", file_81, sizeof file_81},
+    {"styles/handout.css", file_82, sizeof file_82},
+    {"styles/header.css", file_83, sizeof file_83},
+    {"styles/help.css", file_84, sizeof file_84},
+    {"styles/images.css", file_85, sizeof file_85},
+    {"styles/keys.css", file_86, sizeof file_86},
+    {"styles/lab-picker.css", file_87, sizeof file_87},
+    {"styles/layout.css", file_88, sizeof file_88},
+    {"styles/live-sandbox.css", file_89, sizeof file_89},
+    {"styles/managing.css", file_90, sizeof file_90},
+    {"styles/manual.css", file_91, sizeof file_91},
+    {"styles/packs.css", file_92, sizeof file_92},
+    {"styles/phone.css", file_93, sizeof file_93},
+    {"styles/pipeline.css", file_94, sizeof file_94},
+    {"styles/preview.css", file_95, sizeof file_95},
+    {"styles/prose.css", file_96, sizeof file_96},
+    {"styles/questions.css", file_97, sizeof file_97},
+    {"styles/recording.css", file_98, sizeof file_98},
+    {"styles/results.css", file_99, sizeof file_99},
+    {"styles/review.css", file_100, sizeof file_100},
+    {"styles/sandbox.css", file_101, sizeof file_101},
+    {"styles/shell.css", file_102, sizeof file_102},
+    {"styles/stage.css", file_103, sizeof file_103},
+    {"styles/step.css", file_104, sizeof file_104},
+    {"styles/summary.css", file_105, sizeof file_105},
+    {"styles/tasks.css", file_106, sizeof file_106},
+    {"styles/tiles.css", file_107, sizeof file_107},
+    {"styles/tries.css", file_108, sizeof file_108},
+    {"styles/written.css", file_109, sizeof file_109},
 };
 
 size_t page_file_count(void) { return sizeof files / sizeof files[0]; }

@@ -4,6 +4,14 @@ import { grow } from './growing.js'
 import { resume, skipToEnd, viewing, watchAgain } from './stage.js'
 
 const MIN_REPLY_HEIGHT = 88
+// The first of these that is shown is the primary button. Without any, it is the main one below the tasks.
+const PRIMARY = [
+  '[data-untried] #controls [value=try]',
+  '[aria-current=step] [value=answer]',
+  '.lab:not(.demo) [aria-current=step] .card-actions .main',
+  '.lab:not(.demo) [aria-current=step] :is(.next, .main)',
+  '.lab:not(.demo) main:has([aria-current=step] .editor-link) [value=code]',
+]
 
 const byId = (id) => document.getElementById(id)
 const cards = () => [...document.querySelectorAll('#text[data-cards] .step-card')]
@@ -168,6 +176,13 @@ export function update() {
   document.dispatchEvent(new Event('card:change'))
 }
 
+function markPrimary() {
+  const buttons = PRIMARY.flatMap((selector) => [...document.querySelectorAll(selector)])
+  const primary = buttons.find((button) => button.offsetParent && button.matches(':enabled'))
+  for (const button of document.querySelectorAll('[data-primary]')) button.toggleAttribute('data-primary', button === primary)
+  primary?.toggleAttribute('data-primary', true)
+}
+
 function markCutReplies() {
   for (const reply of document.querySelectorAll('.line-reply')) {
     reply.toggleAttribute('data-more', reply.scrollHeight - reply.scrollTop - reply.clientHeight > 4)
@@ -281,6 +296,8 @@ document.addEventListener('page:update', ({ detail }) => {
   update()
   if (!showsAll && step.current?.querySelector('[data-feedback]') && !byId('feedback').children.length) enter(step.current, false, true)
 })
+
+for (const type of ['card:change', 'panes:change', 'input']) document.addEventListener(type, markPrimary)
 
 let shownViewing = ''
 document.addEventListener('stage:change', () => {

@@ -27,4 +27,4 @@ async function keepPolling() {
   setTimeout(keepPolling, 500)
 }
 
-if (note()) keepPolling()
+keepPolling()

@@ -7,7 +7,6 @@ import './help.js'
 import './countdown.js'
 import './double-click.js'
 import './dragging.js'
-import './driver-port.js'
 import './shortcuts.js'
 import './spotlight.js'
 import './panes.js'
@@ -16,7 +15,8 @@ import './tries.js'
 import './written.js'
 import './cards.js'
 import './stage.js'
-import './primary-button.js'
+
+if (document.getElementById('driver-port')) import('./driver-port.js')
 
 // Few scenes have handles. They are hidden until their script has loaded.
 const loadHandles = () => document.querySelector('#scene .handle') && import('./handles.js')
