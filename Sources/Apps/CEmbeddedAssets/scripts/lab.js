@@ -3,7 +3,6 @@
 import './page.js'
 import './command-field.js'
 import './forms.js'
-import './help.js'
 import './countdown.js'
 import './double-click.js'
 import './dragging.js'

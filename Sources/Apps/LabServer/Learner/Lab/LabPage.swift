@@ -91,6 +91,7 @@ final class LabPage {
             head: """
                 <script type="module" src="\(url: PageFiles.address(isReadOnly ? "review.js" : "lab.js"))"></script>
                 \(if: isReadOnly, "<link rel=\"stylesheet\" href=\"\(url: PageFiles.address("review.css"))\">")
+                \(if: !isReadOnly && visitor.enrolment?.role == .learner, helpScript)
                 \(if: isDemo || playsMistake, demoFiles)
                 \(if: running != nil, #"<noscript><meta http-equiv="refresh" content="2"></noscript>"#)
                 """,
@@ -114,6 +115,8 @@ final class LabPage {
             \(part(places))
             """)
     }
+
+    private var helpScript: Markup { "<script type=\"module\" src=\"\(url: PageFiles.address("help.js"))\"></script>" }
 
     private var demoFiles: Markup {
         """
