@@ -46,8 +46,9 @@ def missing_from_scene(person: Person, card) -> set[str]:
                 const { top, bottom, width, height } = part.getBoundingClientRect()
                 return width + height > 0 && top >= stage.top - 1 && bottom <= Math.min(stage.bottom + 1, innerHeight)
             }
+            const selector = name => name == 'requests' ? '[data-scene=requests]' : `[data-part~="${name}"]`
             const isShown = name =>
-                name == 'now' || [...document.querySelectorAll(`#scene [data-part~="${name}"]`)].some(isInView)
+                name == 'now' || [...document.querySelectorAll(`#scene ${selector(name)}`)].some(isInView)
             return [...card.querySelectorAll('[data-spotlight]')].map(link => link.dataset.spotlight)
                 .filter(names => !names.split(' ').some(isShown)).map(names => `scene:${names}`)
         }""")
@@ -66,6 +67,9 @@ def act(person: Person, look) -> None:
     card = person.page.locator(f"#{name}")
     if (terms := card.locator("[data-spotlight]:visible")).count() and not person.page.locator("#scene").is_visible():
         terms.first.click()
+    if card.locator('[data-spotlight~="requests"]').count() and person.page.locator("#scene-tabs").count():
+        person.page.locator("#scene [data-scene=requests]").wait_for()
+        person.wait_for_scene()
     missing = missing_from_scene(person, card)
     if card.get_attribute("data-kind") == "prediction":
         field = card.locator("fieldset input").first

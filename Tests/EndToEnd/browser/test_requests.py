@@ -15,6 +15,19 @@ PATH = "/labs/shop/first"
 LAB = Path(__file__).with_name("requests-lab.md").read_text()
 OUTAGE = 'wait("20s"); traffic.kill("db-1"); wait("20s")'
 WITHHELD = "withholds them for now"
+PREDICTION = """```quiz points=0
+ask: What happens in the outage?
+predict: true
+after: fork(() => { traffic.kill("db-1", "20s"); wait("2m") })
+when: traffic.clients()[0].failed > 10
+text: errors
+explain: "[Each row](watch:requests) fails."
+```
+
+```shell
+fork(() => { traffic.kill("db-1", "20s"); wait("2m") })
+```
+"""
 CASES = """cases:
   - { id: one, title: One cause, observe: 'true' }
   - { id: two, title: Another cause, observe: 'false' }
@@ -51,8 +64,10 @@ def test_the_time_chart_chooses_the_moment(learner, assert_accessible):
     assert not unreadable(person)
     assert_accessible(person, "requests")
 
+    moment = person.clock
     tab(person, "Overview").click()
     expect(person.page.locator("#scene > [data-scene=services]")).to_be_visible()
+    expect(person.page.locator("#clock")).to_have_text(moment)
     person.type('wait("1s")')
     expect(tab(person, "Overview")).to_have_attribute("aria-current", "true")
     assert not person.faults
@@ -82,6 +97,17 @@ def test_a_card_opens_the_tab_and_the_next_one_closes_it(learner):
     expect(view(person)).to_be_visible()
     person.press("Continue")
     expect(person.page.locator("#scene > [data-scene=services]")).to_be_visible()
+
+
+def test_a_prediction_opens_on_the_moment_that_decided_it(browser, program):
+    write_lab(program.folder, LAB.replace("The shop is calm.\n", PREDICTION))
+    with serve(program, *SHARED) as site:
+        person = browser.person(site.address, "Learner 07", cards=True)
+        person.open(PATH)
+        person.type(":answer nothing")
+        person.type(":1")
+        expect(view(person)).to_contain_text("connection refused")
+        expect(person.page.locator("#on-fork")).to_be_visible()
 
 
 def test_a_failed_check_opens_on_the_harm(learner):

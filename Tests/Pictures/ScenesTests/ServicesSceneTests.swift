@@ -39,6 +39,13 @@ struct ServicesSceneTests {
         RenderedScene(scene, options: RenderOptions(layout: layout)).texts.map(\.text)
     }
 
+    @Test func clientsWhoseRequestsHangDoNotShowTheLatencyOfEarlierAnswers() throws {
+        var playground = try shop()
+        #expect(!texts(playground.scene(ServicesScene.self)).contains { $0.hasSuffix(" waiting") })
+        try playground.run("traffic.configure('shop', { time: '1m', distribution: 'fixed' }); wait('2s')")
+        #expect(texts(playground.scene(ServicesScene.self)).contains { $0.hasSuffix(" waiting") })
+    }
+
     @Test func staleAnswersAreReported() throws {
         var playground = try shop()
         let changing = "traffic.cache('shop/prices', { changeEvery: '2s' })"

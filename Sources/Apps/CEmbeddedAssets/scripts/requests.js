@@ -1,5 +1,5 @@
 // The tab of requests: opens its rows, loads its time chart, and follows the links to it in cards and advice.
-import { loadChart } from './stage.js'
+import { loadChart, shownPlace } from './stage.js'
 
 const LINK = '[data-spotlight~="requests"]'
 
@@ -9,22 +9,34 @@ const isCheck = () => stage.querySelector('#check-run[data-shown]') !== null
 
 // Whether the learner's own sandbox shows the tab, even while a check's run is in front of it.
 let isOpen = false
-let chartOf = null
+let knownPlayer = null
+// The moment of the playback that the other tab will show too.
+let place = null
 let card = null
 let isOpenedByCard = false
 let advice = null
 
 function showTab(opens) {
   stage.querySelector(`#scene-tabs > :${opens ? 'last' : 'first'}-child:not(.on)`)?.click()
+  // The next card is about the present.
+  if (!opens) place = null
+}
+
+// The result of a prediction is about the moment that decided it.
+function decidingTime(frames) {
+  if (!document.querySelector('#text [aria-current="step"][data-kind=result]')) return null
+  return frames.find((frame, index) => frame.decided.length > frames[index - 1]?.decided.length)?.time
 }
 
 function followStage() {
-  if (isCheck()) return
-  isOpen = isShown() && stage.querySelector('#scene-tabs') !== null
+  if (!isCheck()) isOpen = isShown() && stage.querySelector('#scene-tabs') !== null
   const player = stage.querySelector('#player[data-source]')
-  if (!isShown() || !player || player === chartOf || stage.dataset.state !== 'now') return
-  chartOf = player
-  if (!player.querySelector('.time-chart')) loadChart()
+  if (player === knownPlayer || stage.dataset.state !== 'now') return
+  const kept = place
+  knownPlayer = player
+  place = null
+  if (player && kept) loadChart(kept.run, () => kept.time)
+  else if (player && isShown() && !isCheck()) loadChart(0, decidingTime)
 }
 
 // The tab that a card has opened closes with it. So does one that hides what the next card points at.
@@ -65,6 +77,9 @@ function keepTab({ target: form, submitter }) {
 }
 
 stage.addEventListener('click', openRow)
+stage.addEventListener('click', ({ target }) => {
+  if (target.closest('#scene-tabs a:not(.on)')) place = shownPlace()
+})
 document.addEventListener('click', ({ target }) => target.closest?.(LINK) && showTab(true))
 document.addEventListener('submit', keepTab, true)
 document.addEventListener('stage:change', followStage)

@@ -257,9 +257,15 @@ export function resume() {
   if (player && !player.isPlaying && player.index < player.last) player.play()
 }
 
-/** Shows the time chart without playing. */
-export async function loadChart() {
-  if (await load(run, true)) showPresent()
+/** The run and the time of the frame that is shown; null for the present. */
+export const shownPlace = () => !isPresent && player ? { run, time: player.frames[player.index].time } : null
+
+/** Loads a run without playing it, and shows the time that `choose` picks from its frames, or else its result. */
+export async function loadChart(number, choose) {
+  if (!await load(number, true)) return
+  const time = choose(player.frames) ?? (isFork() ? Infinity : null)
+  if (time === null) showPresent()
+  else player.seekTime(time)
 }
 
 export async function watchAgain() {

@@ -33,7 +33,7 @@ struct MapBox {
 
     init(_ node: MapGraph.Node, in scene: ServicesScene, steppers: [SizeStepper] = []) {
         switch node {
-        case .clients(let clients): describe(clients, figure: scene.map.figure)
+        case .clients(let clients): describe(clients, in: scene)
         case .cache(let cache, let call): describe(cache, of: call)
         case .service(let service):
             describe(service, in: scene)
@@ -57,14 +57,18 @@ struct MapBox {
         }
     }
 
-    private mutating func describe(_ clients: ServiceMapSnapshot.Caller, figure: String) {
+    private mutating func describe(_ clients: ServiceMapSnapshot.Caller, in scene: ServicesScene) {
         key = "clients-" + clients.name
         titles = [clients.name]
         names = ["clients"]
         health = clients.isFailing ? .failing : .fine
         let errors = clients.errorRate ?? 0
         state = !clients.isRunning ? "stopped" : errors > 0 ? "\(TrafficWords.smallShare(errors)) errors" : "no errors"
-        detail = clients.latencyMs.map { "\(figure) \(Figure.span(ms: $0))" } ?? ""
+        detail = clients.latencyMs.map { "\(scene.map.figure) \(Figure.span(ms: $0))" } ?? ""
+        if let stuck = scene.stuckRequests(of: clients), !clients.isFailing {
+            health = .strained
+            detail = "\(Figure.whole(Int(stuck))) waiting"
+        }
         commands = TrafficMenus.caller(clients)
     }
 

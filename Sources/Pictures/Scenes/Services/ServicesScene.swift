@@ -12,6 +12,8 @@ package struct ServicesScene: Scene {
 
     let map: ServiceMapSnapshot
     let steppers: [SizeStepper]
+    /// The number of unanswered requests, by the name of their clients.
+    private let inFlight: [String: Int64]
     private let measures: [MapMeasure]
     private let showsKeys: Bool
     /// The calls that the step names.
@@ -27,6 +29,9 @@ package struct ServicesScene: Scene {
         let latency = measures.first(where: \.isLatency) ?? .p95
         map = sandbox.platform.traffic.serviceMap(
             around: focus.names, figure: latency.rawValue, lossesSince: max(focus.start, 0))
+        let traffic = sandbox.platform.traffic
+        let counts = traffic.clientIndices.map { (traffic.clients[$0].settings.name, traffic.clients[$0].inFlight) }
+        inFlight = Dictionary(counts, uniquingKeysWith: +)
         steppers = map.services.compactMap { SizeStepper.all(for: $0).first { focus.names.contains($0.part) } }
         named = map.callers.filter { $0.service != nil && focus.names.contains($0.name) }
     }
@@ -51,6 +56,12 @@ package struct ServicesScene: Scene {
 
     var clients: [ServiceMapSnapshot.Caller] { map.callers.filter { $0.service == nil } }
     var calls: [ServiceMapSnapshot.Caller] { map.callers.filter { $0.service != nil } }
+
+    /// The unanswered requests of clients, if there are far more than the latency of their answers explains.
+    func stuckRequests(of clients: ServiceMapSnapshot.Caller) -> Int64? {
+        let expected = clients.attemptRate * (clients.latencyMs ?? 0) / 1_000
+        return inFlight[clients.name].flatMap { Double($0) > 10 * max(expected, 1) ? $0 : nil }
+    }
 
     func lostMessages(of service: ServiceMapSnapshot.Service) -> Int {
         calls.filter { $0.services.contains(service.name) }.reduce(0) { $0 + $1.lost }
