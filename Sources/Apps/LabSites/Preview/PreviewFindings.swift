@@ -97,7 +97,7 @@ struct PreviewFindings {
             start.answer = wrongs[step - 1].wrongs.firstIndex { $0.name == result.subject }.map { .wrong($0 + 1) }
         case .untouched, .blanks, .output, .leak, .scene, .controls, .shortcut, .exercise, .command: break
         case .observation, .waiting, .otherCase, .otherSeed, .allRemedies, .claim, .documents, .damage, .field: break
-        case .lint, .begins, .keep, .repeats, .shownCommandsOnly, .mutant, .advice: return nil
+        case .lint, .begins, .keep, .repeats, .shownCommandsOnly, .mutant, .advice, .note: return nil
         }
         return choice.with { $0.start = start }
     }
