@@ -33,7 +33,7 @@ package struct ScalersScene: Scene {
     private static let maxLanes = 2
     /// Lengths of the axis in minutes. It grows in steps, so that the picture does not shift all the time.
     private static let spans: [Double] = [
-        6, 9, 12, 16, 20, 25, 30, 34, 40, 50, 65, 90, 125, 155, 185, 250, 370, 500, 740, 1_100, 1_460, 1_600,
+        6, 12, 20, 30, 34, 40, 50, 65, 90, 125, 155, 185, 250, 370, 500, 740, 1_100, 1_460, 1_600,
     ]
 
     package static func subjects(in sandbox: Sandbox) -> [String] { sandbox.platform.elastic.scaledTargets.map(\.name) }
