@@ -15,12 +15,12 @@ import Testing
         let setup = """
             traffic.service("store", { workers: 4, time: "2ms", startup: "1s" })
             traffic.service("web", { servers: 2, workers: 3, time: "30ms", queue: \(pick("3", "40")), startup: "1s",
-              \(pick("", "queueTimeout: '150ms',")) \(pick("", "sessions: 'store',")) region: "EU_WEST_1" })
+              \(pick("", "queueTimeout: '150ms',")) \(pick("", "sessions: { store: 'store' },")) region: "EU_WEST_1" })
             traffic.service("db", { workers: 2, time: "60ms", queue: 8, startup: "1s", \(pick("", "queueTimeout: '90ms'")) })
             traffic.service("mail", { workers: 2, time: "80ms", queue: 20, startup: "1s", \(pick("", "queueTimeout: '1s'")) })
-            traffic.call("web/db", { timeout: "200ms", fanOut: \(pick("1", "2")), \(pick("", retries, breaker)) })
+            traffic.call("web/db", { timeout: "200ms", \(pick("", retries, breaker)) })
             traffic.cache("web/db", { size: 10, ttl: "1s", coalesce: \(pick("true", "false")) })
-            traffic.call("web/mail", { mode: "async", \(pick("", retries)) })
+            traffic.call("web/mail", { mode: "async", fanOut: \(pick("1", "2")), \(pick("", retries)) })
             traffic.start("visits", { to: "web", rate: 30, population: 20, keys: { count: 15 }, timeout: "500ms",
               region: "\(pick("EU_WEST_1", "US_EAST_1"))", \(pick("", retries, breaker)) })
             """

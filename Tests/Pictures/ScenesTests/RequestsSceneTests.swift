@@ -84,7 +84,7 @@ struct RequestsSceneTests {
             ["no answer yet", "so far"]
         ),
         (
-            shop + "; traffic.configure('web', { queue: 5 }); traffic.slow('web-1', 100000); wait('8s')",
+            shop + "; traffic.configure('web', { queue: 5 }); traffic.slow('web-1', 10000); wait('8s')",
             ["queue full", "no worker free for"]
         ),
         (pool + "; wait('4s')", ["waitQueueTimeoutMS: 500 ms", "no connection in time", "waits for a connection"]),
@@ -130,7 +130,7 @@ struct RequestsSceneTests {
         """,
         """
         traffic.service("web", { time: "1s" })
-        traffic.start("visits", { to: "web", rate: 1, timeout: "1ms", retries: { attempts: 100, backoff: "1ms", factor: 1 } })
+        traffic.start("visits", { to: "web", rate: 1, timeout: "1ms", retries: { attempts: 21, backoff: "1ms", factor: 1 } })
         wait("5s")
         """,
     ])

@@ -119,7 +119,8 @@ struct RequestRow {
             let style = BarStyle(span.kind)
             let split = style == .working ? min(max(abandoned, span.start), next) : next
             let targets = span.kind == .call ? calls(of: index).map { attempts[$0].target } : []
-            let words = RequestWords.phrases(for: span, lasting: next - span.start, targets: targets)
+            let isOpen = cut == nil && attempt.ended == nil && next == end
+            let words = RequestWords.phrases(for: span, lasting: next - span.start, isOpen: isOpen, targets: targets)
             for (style, start, end) in [(style, span.start, split), (.wasted, split, next)] where start < end {
                 var bar = WaterfallLine.Bar(
                     style: style, start: start - request.began, end: end - request.began, activity: words.activity)

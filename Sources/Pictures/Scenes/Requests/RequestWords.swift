@@ -55,10 +55,10 @@ enum RequestWords {
 
     /// - Parameter targets: The services that are called during the span.
     /// - Returns: What the request does, and labels for its bar, the longest first.
-    static func phrases(for span: TracedSpan, lasting length: Micros, targets: [String])
+    static func phrases(for span: TracedSpan, lasting length: Micros, isOpen: Bool, targets: [String])
         -> (activity: String, labels: [String])
     {
-        let duration = time(length)
+        let duration = time(length) + (isOpen ? " so far" : "")
         let what = activity(of: span, targets: targets)
         let behind = span.ahead > 0 ? ", behind \(counted(span.ahead, "other"))" : ""
         let reason = occupancy(of: span).map { "; " + $0 } ?? ""
@@ -69,7 +69,9 @@ enum RequestWords {
         case .pause: return (activity, ["pause, \(duration)", "pause"])
         default:
             let full = "\(duration): \(what)\(behind)"
-            return (activity, [full + reason, full, behind.isEmpty ? what : duration + behind, duration])
+            let isQueue = (span.kind == .worker || span.kind == .message) && !behind.isEmpty
+            let shorter = isQueue ? [duration + behind] : ["\(duration): \(what)", what]
+            return (activity, [full + reason, full] + shorter + [duration])
         }
     }
 

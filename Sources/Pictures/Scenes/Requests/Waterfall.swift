@@ -24,6 +24,9 @@ struct Waterfall {
     /// Other rows are cut off at this multiple of the open one, which would otherwise be too small to read.
     private static let maxStretch = 1.5
 
+    /// The axis of requests that were all refused at once.
+    private static let emptyExtent: Micros = 1_000
+
     let opened: Int
     let entries: [Entry]
     /// The length of the time axis.
@@ -36,7 +39,8 @@ struct Waterfall {
         let own = rows[opened].extent
         var longest = rows.map(\.extent).max() ?? 0
         for case .bracket(let bracket) in open { longest = max(longest, bracket.end) }
-        extent = max(own > 0 ? min(longest, Micros(Double(own) * Self.maxStretch)) : longest, 1)
+        let wanted = own > 0 ? min(longest, Micros(Double(own) * Self.maxStretch)) : longest
+        extent = wanted > 0 ? wanted : Self.emptyExtent
     }
 
     /// The rows that fit beside the details of the first. They stay the same when another one is opened.

@@ -135,8 +135,7 @@ struct WaterfallDrawing {
         let (start, end) = (x(bar.start), x(bar.end))
         let edges = [start] + cuts.filter { start < $0 && $0 < end }.sorted() + [end]
         let part = zip(edges, edges.dropFirst()).max { $0.1 - $0.0 < $1.1 - $1.0 } ?? (start, end)
-        let labels = bar.labels.map { bar.isOpen ? $0 + " so far" : $0 }
-        guard let text = labels.first(where: { TextStyle.small.width(of: $0) + 4 <= part.1 - part.0 }) else {
+        guard let text = bar.labels.first(where: { TextStyle.small.width(of: $0) + 4 <= part.1 - part.0 }) else {
             return false
         }
         let centre = Point((part.0 + part.1) / 2, lane.centre.y)
