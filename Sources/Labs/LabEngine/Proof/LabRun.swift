@@ -109,7 +109,7 @@ struct LabRun {
             if options.isStrict {
                 results += [proof.shownCommandsOnly()] + proof.missingWrongAnswer()
                 // Another case may be the one that needs a comment.
-                if options.caseID == nil { results += proof.notes() }
+                if options.mutants, options.caseID == nil { results += proof.notes() }
                 for end in sample(proof) {
                     results += AdviceTest(proof: proof).missingFields(solvedAt: end)
                     results += proof.damagedSolutions(solvedAt: end)

@@ -48,6 +48,8 @@ package struct LabTest: Sendable {
 
     /// The subject given to the one `shownCommandsOnly` proof that is allowed to fail.
     static let guided = "the shown commands (one guided step is allowed)"
+    /// The subject of the warning about a step without a wrong answer.
+    package static let missingAnswer: String = "none"
 
     /// The number of independent parts. Each case has one per seed, one per additional graded mode, one per step that
     /// gets mutation or strict tests, and in a strict test another for each seed after the first.

@@ -19,7 +19,7 @@ extension StepProof {
         let written = entry.plan.lab.steps.first { $0.line == step.line }
         guard !step.taskChecks.isEmpty, step.points > 0, written?.wrongs.isEmpty ?? false else { return [] }
         let advice = "This step has no wrong answer. Add a `shell wrong` block with a mistake that learners would make."
-        return [result(.wrong, "none", line: step.line, failure: advice).asWarning]
+        return [result(.wrong, LabTest.missingAnswer, line: step.line, failure: advice).asWarning]
     }
 }
 

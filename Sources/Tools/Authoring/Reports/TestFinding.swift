@@ -63,6 +63,7 @@ struct TestFinding {
             labsPath: library.labsOption
         ).text
         switch result.kind {
+        case .wrong where result.subject == LabTest.missingAnswer: return nil
         case .wrong, .evidence: return "\(call), then :wrong \"\(result.subject)\""
         case .untouched: return "\(call), then :check"
         case .controls: return "\(call), then \(result.subject)"

@@ -76,6 +76,7 @@ struct ConstraintLab {
     func findings(isStrict: Bool = false) throws -> [String] {
         var options = LabTest.Options()
         options.isStrict = isStrict
+        options.mutants = isStrict
         options.keepsGoing = true
         options.step = 1
         let results = LabTest(LabEdition(lab: try Sample.lab(text), enhancements: []), options: options).run().results

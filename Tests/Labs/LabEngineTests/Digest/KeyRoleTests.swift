@@ -70,7 +70,7 @@ import Testing
             logic: [
                 "file": ("file: a.csv, into: a", "file: b.csv, into: a"),
                 "into": ("file: a.csv, into: a", "file: a.csv, into: b"), "types": option("types: { n: string }"),
-                "typing": option("typing: cells"), "decimal": option("decimal: comma"),
+                "typing": option("typing: mongoimport"), "decimal": option("decimal: comma"),
                 "dates": option("dates: day-first"), "missing": option("missing: [NA]"),
                 "separator": option("separator: semicolon"), "header": option("header: 2"),
             ]),
