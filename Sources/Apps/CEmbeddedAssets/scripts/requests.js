@@ -20,6 +20,7 @@ function showTab(opens) {
   stage.querySelector(`#scene-tabs > :${opens ? 'last' : 'first'}-child:not(.on)`)?.click()
   // The next card is about the present.
   if (!opens) place = null
+  else if (place) place.isLinked = true
 }
 
 // The result of a prediction is about the moment that decided it.
@@ -35,7 +36,7 @@ function followStage() {
   const kept = place
   knownPlayer = player
   place = null
-  if (player && kept) loadChart(kept.run, () => kept.time)
+  if (player && kept) loadChart(kept.run, (frames) => (kept.isLinked ? decidingTime(frames) : null) ?? kept.time)
   else if (player && isShown() && !isCheck()) loadChart(0, decidingTime)
 }
 
