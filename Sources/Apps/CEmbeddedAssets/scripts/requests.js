@@ -29,15 +29,19 @@ function decidingTime(frames) {
   return frames.find((frame, index) => frame.decided.length > frames[index - 1]?.decided.length)?.time
 }
 
-function followStage() {
+async function followStage() {
   if (!isCheck()) isOpen = isShown() && stage.querySelector('#scene-tabs') !== null
   const player = stage.querySelector('#player[data-source]')
   if (player === knownPlayer || stage.dataset.state !== 'now') return
   const kept = place
   knownPlayer = player
   place = null
-  if (player && kept) loadChart(kept.run, (frames) => (kept.isLinked ? decidingTime(frames) : null) ?? kept.time)
-  else if (player && isShown() && !isCheck()) loadChart(0, decidingTime)
+  // An input that is on its way may replace the playback.
+  if (document.body.classList.contains('busy'))
+    await new Promise((resolve) => document.addEventListener('page:idle', resolve, { once: true }))
+  if (!player?.isConnected) return
+  if (kept) loadChart(kept.run, (frames) => (kept.isLinked ? decidingTime(frames) : null) ?? kept.time)
+  else if (isShown() && !isCheck()) loadChart(0, decidingTime)
 }
 
 // The tab that a card has opened closes with it. So does one that hides what the next card points at.

@@ -293,7 +293,10 @@ async function fetchPage(address) {
 
 async function switchView(link) {
   wantedCheck = null
-  const section = (await fetchPage(link.href))?.getElementById('sandbox')
+  const page = await fetchPage(link.href)
+  const section = page?.getElementById('sandbox')
+  // An input may have overtaken this request.
+  if (Number(page?.getElementById('content')?.dataset.version) < Number(byId('content')?.dataset.version)) return
   if (link.closest('#chart-tabs, #scene-tabs, #check-run')) section?.querySelector('#player').removeAttribute('data-new')
   if (section) update(section)
   else location.assign(link.href)
