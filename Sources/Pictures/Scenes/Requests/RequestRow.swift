@@ -14,6 +14,8 @@ struct RequestRow {
     /// Work that goes on after the answer is drawn up to this multiple of the latency, or twice that if it ends.
     private static let maxOverrun: Int64 = 4
 
+    private static let budgetNote = "not retried: budget spent"
+
     var attempts: [TracedAttempt] { request.attempts }
     private var isRetried: Bool { request.latest > 0 }
 
@@ -32,7 +34,15 @@ struct RequestRow {
     /// The client's attempts, each up to the start of the next.
     var summary: WaterfallLine {
         var line = line(of: request.latest)
-        line.label = "\(title) \u{2192} \(attempts[request.latest].server ?? attempts[request.latest].target)"
+        let place = attempts[request.latest].server ?? attempts[request.latest].target
+        line.label = "\(title) \u{2192} \(place)"
+        if TextStyle.bold.width(of: line.label) > WaterfallDrawing.maxLabelWidth {
+            line.label = title
+            if line.note.isEmpty { line.note = "to \(place)" }
+            if let index = line.bars.firstIndex(where: { $0.style == .network }) {
+                line.bars[index].labels = line.bars[index].labels.map { "\($0) to \(place)" } + line.bars[index].labels
+            }
+        }
         if request.outcome == .ok { line.outcomeText = successText(of: request.latest, since: request.began) }
         guard isRetried else { return line }
         let earlier = calls(of: nil).dropLast()
@@ -47,7 +57,7 @@ struct RequestRow {
 
     var openLine: WaterfallLine {
         var line = summary
-        if line.note.isEmpty, attempts[request.latest].isOverBudget { line.note = "not retried (budget)" }
+        if line.note.isEmpty, attempts[request.latest].isOverBudget { line.note = Self.budgetNote }
         return line
     }
 
@@ -96,6 +106,7 @@ struct RequestRow {
         if let stall = attempt.stalledFor { notes.append("no worker free for \(RequestWords.time(stall))") }
         if let lookup = attempt.lookup, lookup != .hit { notes.append(RequestWords.text(of: lookup)) }
         let isDropped = attempt.reply == .overloaded && attempt.spans.contains { BarStyle($0.kind) == .waiting }
+        if attempt.isOverBudget, attempt.parent != nil { notes.append(Self.budgetNote) }
         if isDropped { notes.append("dropped at its turn") }
         return WaterfallLine(
             label: isNumbered ? "attempt \(attempt.number): \(place)" : place,
@@ -113,7 +124,9 @@ struct RequestRow {
         let attempt = attempts[index]
         let end = cut ?? attempt.ended ?? now
         let abandoned = abandonment(of: [index] + ancestors(of: index))
-        let spans = attempt.spans.filter { $0.start < end }
+        var spans: [TracedSpan] = []
+        // A driver that waits for a member looks for one again and again.
+        for span in attempt.spans where span.start < end && span.kind != spans.last?.kind { spans.append(span) }
         var bars: [WaterfallLine.Bar] = []
         for (span, next) in zip(spans, spans.dropFirst().map(\.start) + [end]) {
             let style = BarStyle(span.kind)

@@ -64,13 +64,14 @@ enum RequestWords {
         let reason = occupancy(of: span).map { "; " + $0 } ?? ""
         let activity = what + behind + reason
         switch span.kind {
-        case .work, .network: return (activity, [duration])
+        case .work, .disk, .network: return (activity, [duration])
         case .call, .cluster: return (activity, ["\(what), \(duration)", what, duration])
         case .pause: return (activity, ["pause, \(duration)", "pause"])
         default:
             let full = "\(duration): \(what)\(behind)"
             let isQueue = (span.kind == .worker || span.kind == .message) && !behind.isEmpty
-            let shorter = isQueue ? [duration + behind] : ["\(duration): \(what)", what]
+            let shorter =
+                isQueue ? [duration + behind] : ["\(duration): \(what)", what] + nouns(of: span, lasting: duration)
             return (activity, [full + reason, full] + shorter + [duration])
         }
     }
@@ -85,12 +86,16 @@ enum RequestWords {
         case .member: "waits for a suitable member"
         case .pause: "pauses before a retry"
         case .fetch: "waits for an identical miss"
-        case .work: "works"
-        case .disk: "uses the disk"
+        case .work, .disk: "works"
         case .call: Set(targets).count == 1 ? "waits for \(targets[0])" : "waits for its calls"
         case .cluster: "waits for other members"
         case .network: "on the network"
         }
+    }
+
+    private static func nouns(of span: TracedSpan, lasting duration: String) -> [String] {
+        let nouns: [TracedSpan.Kind: String] = [.connection: "connection", .core: "CPU core", .primary: "primary"]
+        return nouns[span.kind].map { ["\($0), \(duration)", $0] } ?? []
     }
 
     private static func occupancy(of span: TracedSpan) -> String? {

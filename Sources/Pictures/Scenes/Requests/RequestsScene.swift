@@ -39,7 +39,12 @@ package struct RequestsScene: Scene {
 
     var rows: [RequestRow] {
         let hasOneSource = sample.requests.allSatisfy { $0.source == sample.requests[0].source }
-        return sample.requests.map {
+        var requests = sample.requests
+        // A failure that took time shows more than one that was refused at once.
+        if let slow = requests.firstIndex(where: { $0.outcome != .ok && $0.latency(at: sample.now) > 0 }) {
+            requests.swapAt(0, slow)
+        }
+        return requests.map {
             RequestRow(
                 request: $0, now: sample.now, ownSettings: ownSettings,
                 namesSource: !hasOneSource || $0.operation.isEmpty)

@@ -14,6 +14,7 @@ struct WaterfallDrawing {
     private static let indent = 10.0
     private static let maxIndents = 4
 
+    static let maxLabelWidth = 230.0
     static let narrowBounds = Rect(0, 0, 352, 340)
 
     static func maxLines(in layout: SceneLayout) -> Int { layout.pick(12, narrow: 9) }
@@ -24,7 +25,7 @@ struct WaterfallDrawing {
         let lines = waterfall.entries.compactMap(\.line)
         let labels = lines.map { TextStyle.bold.width(of: $0.label) + Self.indent(of: $0) }.max() ?? 0
         let outcomes = lines.map { TextStyle.bold.width(of: $0.markedOutcome) }.max() ?? 0
-        let left = canvas.pick(min(labels, 230) + 14, narrow: 6)
+        let left = canvas.pick(min(labels, Self.maxLabelWidth) + 14, narrow: 6)
         let right = canvas.pick(min(outcomes, 180) + 20, narrow: 12)
         let room = canvas.bounds.height - canvas.pick(46, narrow: 62)
         let others = Double(waterfall.entries.count - lines.count) * Self.bracketHeight
