@@ -42,9 +42,11 @@ import Testing
     }
 
     @Test(
-        arguments: [([], false), ([8, 8], false), ([20, 20.1], false), ([10, 20], true), ([50, 50], true)]
-            as [([Double], Bool)])
-    func onlyAChangeOrAMissIsWorthAChart(values: [Double], hasChange: Bool) {
+        arguments: [
+            ([], false), ([8, 8], false), ([20, 20.1], false), ([50, 50], false), ([10, 20], true),
+            ([29.8, 30.6], true),
+        ] as [([Double], Bool)])
+    func onlyAChangeIsWorthAChart(values: [Double], hasChange: Bool) {
         #expect(TimeChart(Self.data([Self.line(values)], goal: .atMost), size: .strip).hasChange == hasChange)
     }
 

@@ -73,14 +73,14 @@ package struct TimeChart: Sendable {
         }
     }
 
-    /// Whether it has more to show than flat lines.
+    /// Whether a line visibly changes, or crosses the goal.
     package var hasChange: Bool {
-        let isChanging = data.lines.contains { line in
+        data.lines.contains { line in
             let values = line.points.map(\.y)
             guard let low = values.min(), let high = values.max() else { return false }
-            return high - low > (scale.high - scale.low) / 25
+            let crossesGoal = data.goal?.isMissed(by: low) != data.goal?.isMissed(by: high)
+            return crossesGoal || high - low > (scale.high - scale.low) / 25
         }
-        return isChanging || !misses.isEmpty
     }
 
     /// Only the axis and the markers.
