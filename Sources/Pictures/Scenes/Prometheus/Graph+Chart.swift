@@ -4,7 +4,7 @@ import PromQL
 extension Graph {
     /// The lines with the test's events. A lane for each rule shows when it was pending and firing.
     var chart: TimeChart {
-        let drawn = zip(lines, distinctNames).map { line, name in
+        let drawn = zip(lines, shortNames).map { line, name in
             let points = line.values.enumerated().compactMap { step, value in
                 value.map { ChartData.Point(x: seconds(grid[step]), y: $0) }
             }
@@ -32,15 +32,15 @@ extension Graph {
         return chart
     }
 
-    /// The names of the lines without the metric and the labels that they all share.
-    private var distinctNames: [String] {
-        let parts = lines.map { $0.name.split { "{}".contains($0) }.flatMap { $0.split(separator: ", ") } }
-        let shared = parts.reduce(Set(parts.first ?? [])) { $0.intersection($1) }
-        return zip(lines, parts).map { line, parts in
-            guard !parts.isEmpty else { return "value" }
-            let own = parts.filter { !shared.contains($0) }
-            return own.isEmpty || shared.isEmpty ? line.name : own.joined(separator: ", ")
+    /// Several labels do not fit beside a line, so it gets only their values, as in "500, shop-1".
+    private var shortNames: [String] {
+        let names = lines.map { line -> String in
+            guard line.name != "{}" else { return "value" }
+            let labels = line.name.dropLast(#""}"#.count).split(separator: #"", "#)
+            guard labels.count > 1 else { return line.name }
+            return labels.map { $0.drop { $0 != "\"" }.dropFirst() }.joined(separator: ", ")
         }
+        return Set(names).count == names.count ? names : lines.map(\.name)
     }
 
     /// A recording that begins at a round time has its first evaluation up to two steps later.
