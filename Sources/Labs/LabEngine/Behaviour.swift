@@ -53,8 +53,11 @@ struct InputRules: Sendable {
     var refusesDeadEnds: Bool { behaviour >= 22 }
 
     var shell: ShellRules { ShellRules(behaviour: behaviour) }
-    /// Checks run under the newest shell rules, except that they parse a learner's file as it was parsed when saved.
-    var legacyFileChecks: ShellRules? { behaviour <= 21 ? ShellRules(behaviour: max(behaviour, 20)) : nil }
+    /// The rules of checks, which may run a learner's function or parse their file. Nil for the newest rules.
+    func legacyChecks(parsingFile: Bool) -> ShellRules? {
+        guard behaviour <= 21 else { return nil }
+        return ShellRules(behaviour: parsingFile ? max(behaviour, 20) : 21)
+    }
 
     /// The rules of the sandbox in which a lab runs.
     func simulation(for lab: Lab) -> SimulationRules {

@@ -5,7 +5,7 @@ extension RiskKind {
     package func constraintTitle(isStrict: Bool) -> String {
         switch self {
         case .weakWriteConcern where !isStrict: "No write uses w: 0 or w: 1"
-        case .noFailover where !isStrict: "No set that still has three members newly depends on one host"
+        case .noFailover where !isStrict: "No set of three or more members gains a single point of failure"
         case .balancerOff where !isStrict: "Balancing is not off while data is unbalanced"
         case .diagnosticsOn where !isStrict: "The profiler does not record every operation of a running load"
         case .singleCopy: "The data never depends on one member"

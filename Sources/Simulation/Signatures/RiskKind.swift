@@ -28,7 +28,7 @@ package enum RiskKind: String, Sendable, CaseIterable {
         .noHeadroom, .reshardUnderLoad, .retryAmplification, .fragileHealthCheck,
     ]
 
-    /// The kinds that are no trade-off, and that a lab rejects by default.
+    /// The kinds that are not trade-offs, and that a lab rejects by default.
     package static let harms: [RiskKind] = [
         .singleCopy, .forcedReconfig, .outage, .noFailover, .memberDown, .lockedOut, .openAccess, .emptyKeyField,
         .droppedIndex, .balancerOff, .diagnosticsOn,

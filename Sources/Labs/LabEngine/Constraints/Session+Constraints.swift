@@ -132,8 +132,8 @@ extension StepPlan {
     var protectsDocuments: Bool { builtInConstraints.contains(.documents) }
     var rejectsRisks: Bool { builtInConstraints.contains { $0 != .documents } }
 
-    /// Like the scenario, the documents and the cluster are protected in the whole lab, so alone they are mentioned only
-    /// after damage.
+    /// Like the scenario, the documents and the cluster are protected in the whole lab, so they are listed only beside
+    /// other constraints, or after damage.
     var listsConstraints: Bool {
         builtInConstraints.contains { $0 != .documents && !$0.isHarm } || checks.contains(where: \.isConstraint)
     }

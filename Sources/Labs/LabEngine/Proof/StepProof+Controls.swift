@@ -98,7 +98,8 @@ extension StepProof {
         var results: [ProofResult] = []
         let control: Control = sample.block.controls[slider]
         for point in sample.points {
-            guard let check = reported(of: sample[point]?.failing) else { continue }
+            let checks: [CheckPlan] = reported(of: sample[point]?.failing)
+            guard let check = checks.first else { continue }
             let passing: [Int] = sample.line(through: point, along: slider).filter { sample[$0]?.passes == true }
                 .map { $0[slider] }
             guard let below = passing.last(where: { $0 < point[slider] }),
@@ -107,7 +108,7 @@ extension StepProof {
             let values: [String] = [point[slider], below, above].map { control.options[$0].value }
             let failure: String =
                 "The check \"\(check.title)\" fails with \(control.name) at \(values[0]), although \(values[1]) and \(values[2]) pass. Judge the worst of several timings, or move the limit away from these results. \(Self.exception)"
-            results.append(finding(about: sample.settings(at: point), in: check, failure: failure))
+            results += checks.map { finding(about: sample.settings(at: point), in: $0, failure: failure) }
             if check.noteLine(for: .controls) == nil { break }
         }
         return results
@@ -117,13 +118,13 @@ extension StepProof {
     private func flips(in sample: ControlSample) -> [ProofResult] {
         var results: [ProofResult] = []
         for point in sample.points {
-            guard let outcome = sample[point], let check = reported(of: outcome.flipping),
-                !results.contains(where: { $0.line == check.line })
-            else { continue }
+            guard let outcome = sample[point] else { continue }
+            let checks = reported(of: outcome.flipping).filter { check in !results.contains { $0.line == check.line } }
+            guard let check = checks.first else { continue }
             let (first, then): (String, String) = outcome.passes ? ("passes", "fails") : ("fails", "passes")
             let failure: String =
                 "The check \"\(check.title)\" \(first) after this try, but \(then) after a further `\(TryOutcome.longer)`. Measure over a longer time, or move the limit away from this result. \(Self.exception)"
-            results.append(finding(about: sample.settings(at: point), in: check, failure: failure))
+            results += checks.map { finding(about: sample.settings(at: point), in: $0, failure: failure) }
         }
         return results
     }
@@ -136,10 +137,10 @@ extension StepProof {
         return found
     }
 
-    /// The first of some checks, preferably one that is not exempt.
-    private func reported(of indices: [Int]?) -> CheckPlan? {
+    /// The first of some checks that is not exempt. If all are, it returns all, because each needs its comment.
+    private func reported(of indices: [Int]?) -> [CheckPlan] {
         let checks = (indices ?? []).map { step.checks[$0] }
-        return checks.first { $0.noteLine(for: .controls) == nil } ?? checks.first
+        return checks.first { $0.noteLine(for: .controls) == nil }.map { [$0] } ?? checks
     }
 }
 

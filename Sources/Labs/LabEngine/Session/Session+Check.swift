@@ -36,7 +36,7 @@ extension Session {
         evaluator.numberStyle = plan.lab.numberStyle
         evaluator.variables = plan.values
         evaluator.knowsCause = knowsCause
-        if let fileRules = rules.legacyFileChecks, step.functionExercise?.file != nil { evaluator.follow(fileRules) }
+        if let legacy = rules.legacyChecks(parsingFile: step.functionExercise?.file != nil) { evaluator.follow(legacy) }
         return evaluator
     }
 

@@ -78,7 +78,7 @@ struct CheckEvaluator {
             start: startBox.value, knowsCause: knowsCause, prelude: prelude, expressions: expressions(in:))
         // Advice without a condition describes a false assertion, and an outage says nothing about that.
         let isConditional = assertion.advice.contains { $0.line == chosen.line && $0.condition != nil }
-        if check.holdsFromStart, !check.isSecret, !isConditional, let error = outcome.serverError {
+        if check.holdsFromStart, !check.isSecret, !isConditional, let error = outcome.outage {
             let message = "The database did not answer this check. " + ProseLiteral.quoted(error)
             return Reason(assertion: outcome.source, message: message)
         }

@@ -33,11 +33,12 @@ extension Rule {
         "output-place", at: "the opening fence", "An `output` block that does not follow a `shell` block.")
     static let scenarioEntry = Rule(
         "scenario-entry", at: "the entry",
-        "An entry of `allow` or `fixed` that names nothing, or is in a lab without `scenario: fixed` or `documents: fixed`."
+        "An entry of `allow` or `fixed` that names nothing, or is in a lab whose scenario or documents are open."
     )
 
     static let hostProcesses: Rule = Rule(
-        "host-processes", at: "`hosts` or `compose`", "A sandbox with hosts that does not set `realisticProcesses`.",
+        "host-processes", at: "`hosts` or `compose`",
+        "A sandbox with hosts but without `realisticProcesses`, in a lab for a release before 0.13.0.",
         severity: .warning)
     static let stepRules = [
         stepMissing, stepUnchecked, stepUnsolved, duplicateID, stepNeeds, caseID, caseParts, incidentPlayback,

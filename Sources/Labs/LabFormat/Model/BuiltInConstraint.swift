@@ -4,7 +4,7 @@ package import Signatures
 package enum BuiltInConstraint: Sendable, Hashable {
     /// The lab's documents are fixed.
     case documents
-    /// A risk that the step rejects, or else the whole lab.
+    /// A risk that the step or the whole lab rejects.
     case risk(RiskKind, isStrict: Bool, isOfStep: Bool)
 
     /// In `rejects`, it stands for `RiskKind.harms`. The risks that the whole lab rejects share a verdict with this id

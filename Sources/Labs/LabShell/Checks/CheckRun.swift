@@ -1,5 +1,6 @@
 import BSON
 package import LabSandbox
+import ShardCluster
 package import ShellSyntax
 
 /// The outcome of one assertion of a check.
@@ -14,8 +15,8 @@ package struct AssertionOutcome: Sendable, Hashable {
     /// Whether it is false because of a missing value that an earlier false assertion already reported.
     package var isConsequence = false
     package var hasError = false
-    /// The error of a server or of the connection to it, if that is why it has no value.
-    package var serverError: String?
+    /// The error, if it has no value because the database could not be reached.
+    package var outage: String?
 }
 
 /// What one run of a check found.
@@ -93,8 +94,8 @@ struct CheckMachine {
     var constants: [(name: String, unit: String?)] = []
     /// Constants that could not be evaluated, and why.
     var failed: [String: String] = [:]
-    /// The reasons in `failed` that are errors of a server.
-    var serverErrors: Set<String> = []
+    /// The reasons in `failed` that are outages.
+    var outages: Set<String> = []
     private var missing = MissingValues()
     /// Why an action failed. Later lines are not evaluated, because the sandbox is not in the state they expect.
     private var actionFailure: String?
@@ -161,7 +162,7 @@ struct CheckMachine {
             } catch {
                 let reason = try Explanation.reason(error, in: &machine)
                 for name in names { failed[name] = reason }
-                if error.isOfServer { serverErrors.insert(reason) }
+                if error.isOutage { outages.insert(reason) }
                 missing.declare(names, from: declarator.value, isMissing: true)
             }
         }
@@ -183,7 +184,7 @@ struct CheckMachine {
         let used = assertion.expression.namesUsed
         for (name, reason) in failed.sorted(by: { $0.key < $1.key }) where used.contains(name) {
             outcome.findings = ["\(name): \(reason)"]
-            if serverErrors.contains(reason) { outcome.serverError = reason }
+            if outages.contains(reason) { outcome.outage = reason }
             return outcome
         }
         let outerScope = machine.scope
@@ -199,15 +200,18 @@ struct CheckMachine {
             machine.scope = outerScope
             machine.depth = outerDepth
             outcome.findings = [try Explanation.reason(error, in: &machine)]
-            if error.isOfServer { outcome.serverError = outcome.findings[0] }
+            if error.isOutage { outcome.outage = outcome.findings[0] }
         }
         return outcome
     }
 }
 
 extension Interruption {
-    fileprivate var isOfServer: Bool {
-        if case .error(let error) = self { error.name.hasPrefix("Mongo") } else { false }
+    /// Whether a server or a primary could not be reached. A server that refuses a command has answered.
+    fileprivate var isOutage: Bool {
+        guard case .error(let error) = self else { return false }
+        return ["MongoNetworkError", "MongoServerSelectionError"].contains(error.name)
+            || error.code.map(RetryableErrors.persistentClientCodes.contains) == true
     }
 }
 

@@ -92,11 +92,13 @@ struct ReplicaView: Equatable {
     /// Who has the writes that are at risk or lost. In a large set, several members may have them.
     func holder(_ member: String) -> String { group.majority > 2 ? "a minority" : member }
 
-    /// "a" for shard-01-a, "2" for reports-2, and else its number.
+    /// "a" for shard-01-a, "2" for reports-2 or mongo2, and else its number in the set.
     func letter(_ index: Int) -> String {
         let name = group.members[index].name
         let suffix = name.dropFirst(group.name.count + 1).prefix { $0 != ":" && $0 != "." }
         if name.hasPrefix(group.name + "-"), (1...2).contains(suffix.count) { return String(suffix) }
+        let numbers = group.members.map { String($0.name.prefix { $0 != ":" && $0 != "." }.drop { !$0.isNumber }) }
+        if Set(numbers).count == numbers.count, numbers.allSatisfy({ Int($0) ?? .max < 100 }) { return numbers[index] }
         let ids = group.members.compactMap(\.id)
         let hasShortIDs = ids.count == group.members.count && ids.allSatisfy { $0 < 99 }
         return String(1 + (hasShortIDs ? ids[index] : index))

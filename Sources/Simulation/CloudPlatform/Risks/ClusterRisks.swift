@@ -30,7 +30,7 @@ extension Cluster {
                     ($0.namespace.text, "\($0.namespace) is not balanced, and \(text).")
                 }
                 guard unbalanced.isEmpty, riskHistory.isStrict else { return unbalanced }
-                return [(key, key == "balancer" ? "The balancer is stopped." : "The balancing of \(key) is disabled.")]
+                return [(key, key == "balancer" ? "The balancer is stopped." : "Balancing is disabled for \(key).")]
             }
         }
         let entries = catalog.collections.map { $0.1 }

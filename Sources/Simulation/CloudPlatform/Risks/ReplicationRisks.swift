@@ -7,7 +7,7 @@ import Wording
 extension Cluster {
     var replicationRiskCauses: [RiskCause] {
         // These include the sets that a learner has initiated, but not added to a cluster.
-        let sets = shards.filter { $0.state != .removed }
+        let sets = shards.filter { $0.state != .removed && replacement(of: $0.id) == nil }
         var named: [(set: SetRef, name: String)] = sets.map { (.shard($0.id), $0.name) }
         if servers.isInUse { named.append((.config, configServers.name)) }
         let failovers = named.compactMap(missingFailover) + named.flatMap(membersLeftDown)

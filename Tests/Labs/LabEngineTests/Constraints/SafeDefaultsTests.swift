@@ -89,7 +89,9 @@ struct SafeDefaultsTests {
     }
 
     @Test func anOutageIsNotReportedAsTheLearnersDamage() throws {
-        let keep = "```check keep constraint \"Kept\"\ndb.orders.countDocuments() >= 2   // You deleted an order.\n```"
+        // On a dropped collection, getIndexes fails with an error of the server.
+        let assertion = "db.orders.getIndexes().length >= 1   // You deleted an order."
+        let keep = "```check keep constraint \"Kept\"\n\(assertion)\n```"
         let wrong = "```shell wrong \"emptied\" fails=Kept fails=Indexed\ndb.orders.drop()\n```"
         var session = try ConstraintLab(head: "sandbox: { shards: 1 }", blocks: keep + "\n\n" + wrong).session()
         var emptied = session
@@ -163,6 +165,27 @@ struct SafeDefaultsTests {
             if case .prose(let prose) = $0 { prose.markdown } else { nil }
         }
         #expect(texts.joined().contains("connect(\"\(shown)\")"))
+    }
+
+    @Test func aSetThatWasReplacedHasNoMembersDown() throws {
+        func start(in directory: String) -> [String] {
+            let options = "--bind_ip_all --replSet rs0 --dbpath \(directory) --fork --logpath log"
+            let members = #"["a", "b", "c"].map((name, _id) => ({ _id, host: name + ":27017" }))"#
+            return ["a", "b", "c"].flatMap { ["ssh \($0) mkdir -p \(directory)", "ssh \($0) mongod \(options)"] }
+                + [#"connect("a:27017/admin").runCommand({ replSetInitiate: { _id: "rs0", members: \#(members) } })"#]
+                + ["sleep 20"]
+        }
+        let setup = start(in: "/data/old") + [#"db = connect("mongodb://a,b,c/shop?replicaSet=rs0")"#]
+        let lab = ConstraintLab(
+            head: Self.safe + "\nsandbox: { hosts: [a, b, c] }", setup: setup.joined(separator: "\n"))
+        var session = try lab.session()
+        let stops = ["a", "b", "c"].map { "ssh \($0) pkill -9 mongod" }
+        for command in ["mongodump --host rs0/a,b,c"] + stops + start(in: "/data/new") + [
+            "mongorestore --host rs0/a,b,c"
+        ] {
+            #expect(session.errors(of: command) == [], "\(command)")
+        }
+        #expect(session.damage == [])
     }
 
     @Test(arguments: 1...3 as ClosedRange<UInt64>)
