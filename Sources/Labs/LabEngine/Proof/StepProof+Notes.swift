@@ -66,9 +66,11 @@ extension ProofResult {
     static func applyingNotes(to results: [ProofResult]) -> [ProofResult] {
         let findings = results.filter { $0.kind != .note && (!$0.passed || $0.warning != nil) }
         var settled = Set(findings.compactMap(\.noteLine))
+        // A failure may have stopped the run before the test that needs a comment.
+        let isComplete = findings.allSatisfy { $0.passed || $0.noteLine != nil }
         return results.filter { result in
             guard let line = result.noteLine else { return true }
-            return result.kind == .note && settled.insert(line).inserted
+            return result.kind == .note && isComplete && settled.insert(line).inserted
         }
     }
 }

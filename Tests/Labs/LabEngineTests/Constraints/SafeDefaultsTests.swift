@@ -135,6 +135,13 @@ struct SafeDefaultsTests {
         #expect(findings.contains { $0.contains(words) }, "\(findings)")
     }
 
+    @Test func aRunThatFailsCallsNoCommentNeedless() throws {
+        let blocks = "```shell wrong \"right after all\" fails=Indexed\n\(ConstraintLab.solution.line())\n```"
+        let lab = ConstraintLab(head: Self.safe, blocks: blocks, comment: "// evidence ok: nothing is drawn")
+        let findings = try lab.findings(isStrict: true)
+        #expect(!findings.isEmpty && !findings.contains { $0.contains("silences") }, "\(findings)")
+    }
+
     @Test func commentsThatHoldAreNoFindings() throws {
         let blocks = """
             ```shell
