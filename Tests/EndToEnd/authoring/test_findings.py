@@ -67,7 +67,8 @@ def test_a_form_cannot_work(author, keys, status):
 )
 def test_a_form_that_can_work_is_not_reported(author, step):
     author.save(lab(step, "shardlab: 0.10.0\n"))
-    assert not re.search(rf"{LAB}:\d+:", author.run("test", LAB, "--strict"))
+    line = author.read().splitlines().index("```controls") + 1
+    assert f"{LAB}:{line}:" not in author.run("test", LAB, "--strict")
 
 
 @any_release

@@ -92,7 +92,10 @@ def test_a_lab_of_a_newer_release_gets_a_warning(program):
 def test_each_step_of_the_reference_passes_the_strict_tests(program, step):
     save(program, "---\ntitle: Example\nshardlab: 0.13.0\n---\n\n" + step)
     assert program.output("lint") == ""
-    assert program.output("test", "mine/a", "--strict").startswith("mine/a: ")
+    # An example leaves out the wrong answer unless it is about that.
+    *findings, summary = program.output("test", "mine/a", "--strict").splitlines()
+    assert [finding for finding in findings if "This step has no wrong answer" not in finding] == []
+    assert summary.startswith("mine/a: ")
 
 
 def test_the_smallest_lab_is_packed_installed_and_copied(program):
