@@ -62,7 +62,7 @@ struct StageView {
             """
     }
 
-    /// Why a Check has just failed, if a quantity misses its limit beside a healthy scene. A try has its row for that.
+    /// Why a Check has just failed, if a quantity misses its limit beside a healthy scene, and no run shows it. A try has its row for that.
     private var unseenProblem: String? {
         guard page.live.exchanges.last?.isCheck ?? false, !page.isOnCopy, page.earlierStep == nil, page.goal == nil,
             page.checkPicture == nil, page.still == nil, page.tries.current == nil, session.step.showsScene,
