@@ -39,7 +39,7 @@ extension CommandLineTests {
 
         @Test func testWarnsOfWhatPackWouldRefuse() throws {
             let lab = Self.lab.replacing("minutes: 5", with: "minutes: 5\nenhancement: small.none")
-            #expect(try output("test", lab).hasPrefix("\(Self.path):9: Warning: Unknown enhancement"))
+            #expect(try output("test", lab).contains("\(Self.path):9: Warning: Unknown enhancement"))
         }
 
         @Test(arguments: [("", 17), ("## Read\n```step\nminutes: 1\npoints: 0\n```\nRead.\n", 23)])

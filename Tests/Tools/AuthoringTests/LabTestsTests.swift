@@ -27,17 +27,17 @@ struct LabTestsTests {
         #expect(tests.progress == (2, 2))
         #expect(
             reports.flatMap { LabReportText.lines($0, in: workspace.library) } == [
-                "shop/first: 7 tests passed with 1 seed.",
-                "\(workspace.labs)/web/second.md:47: Insert documents: wrong answer \"a <b>\" (learner-1): "
+                "shop/first: 8 tests passed with 1 seed.",
+                "\(workspace.labs)/web/second.md:45: Insert documents: wrong answer \"a <b>\" (learner-1): "
                     + "It should fail \"Other\", but fails \"The documents are there\".",
                 "  To reproduce: shardlab run web/second --learner learner-1 --step 1, then :wrong \"a <b>\"",
-                "web/second: 1 of 4 tests failed with 1 seed.",
+                "web/second: 1 of 5 tests failed with 1 seed.",
             ])
         let xml = JUnitText.xml(reports, in: workspace.library, paths: .asTyped([], in: workspace.root))
-        #expect(xml.contains("<testsuite name=\"web/second\" tests=\"4\" failures=\"1\">"))
+        #expect(xml.contains("<testsuite name=\"web/second\" tests=\"5\" failures=\"1\">"))
         let failure =
             "name=\"wrong answer: Insert documents: a &lt;b&gt;: learner-1: lab\" file=\"labs/web/second.md\" "
-            + "line=\"47\"><failure message=\"It should fail &quot;Other&quot;"
+            + "line=\"45\"><failure message=\"It should fail &quot;Other&quot;"
         #expect(xml.contains(failure))
     }
 
@@ -49,9 +49,9 @@ struct LabTestsTests {
         let reports = try LabTests(LabPaths.labs([], in: library), in: library, options: options).run()
         let lines = LabReportText.lines(reports[0], in: library)
         #expect(lines.first?.hasSuffix(": untouched") == true)
-        #expect(lines.last == "shop/first: 7 tests passed with 1 seed.")
+        #expect(lines.last == "shop/first: 8 tests passed with 1 seed.")
         let xml = JUnitText.xml(reports, in: library, paths: .asTyped([], in: workspace.root))
-        #expect(xml.contains("<testsuite name=\"shop/first\" tests=\"7\""))
+        #expect(xml.contains("<testsuite name=\"shop/first\" tests=\"8\""))
     }
 
     @Test("A case that a lab does not have is refused")
