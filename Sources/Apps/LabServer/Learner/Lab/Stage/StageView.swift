@@ -62,11 +62,12 @@ struct StageView {
             """
     }
 
-    /// Why a Check has just failed, if a quantity misses its limit beside a healthy scene, and no run shows it. A try has its row for that.
+    /// Why a Check has just failed, if a quantity misses its limit beside a healthy scene.
+    /// A try has its row for that, and a check with a run shows the run.
     private var unseenProblem: String? {
         guard page.live.exchanges.last?.isCheck ?? false, !page.isOnCopy, page.earlierStep == nil, page.goal == nil,
             page.checkPicture == nil, page.still == nil, page.tries.current == nil, session.step.showsScene,
-            !page.stage.scene.showsFailure,
+            page.checkRun == nil, !page.stage.scene.showsFailure,
             let task = page.shownVerdicts.tasks.first(where: { !$0.holds }), let quantity = task.quantity,
             quantity.value != nil, !quantity.isMet
         else { return nil }
