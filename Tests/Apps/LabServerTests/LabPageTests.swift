@@ -116,7 +116,7 @@ struct LabPageTests {
         #expect(lines == ["line", "line ran"])
     }
 
-    @Test("The one main button is Check, then Next, then Finish")
+    @Test("The main buttons are Answer and Check, then Next, then Finish")
     func mainButton() async throws {
         let lines = ["stock(2)", ":answer 2", ":check", ":next", "stock(1)", ":check"]
         var labels: [String] = []
@@ -124,7 +124,7 @@ struct LabPageTests {
             let page = try await Site.page(of: Self.lab, after: Array(lines.prefix(count)))
             labels += page.matches(of: /class="(?:button )?main"[^>]*>([^<]*)/).map { String($0.1) }
         }
-        #expect(labels == ["Check", "Check", "Next", "Check", "Finish"])
+        #expect(labels == ["Answer", "Check", "Check", "Next", "Check", "Finish"])
     }
 
     @Test("Given source is folded behind its sentence")
