@@ -123,6 +123,8 @@ async function load(number, isAutomatic) {
   if (byId('side')?.classList.contains('copy')) for (const frame of playback.frames) frame.decided = []
   player = new Player(playback, { show, changed: updateControls, ended })
   player.rest()
+  // A listener of stage:change may have started another load.
+  if (!player) return false
   byId('timeline').replaceChildren(player.chart)
   if (request.isSkipped) showPresent()
   return !request.isSkipped
