@@ -16,6 +16,9 @@ package struct Mistake: Sendable, Hashable {
     static let failedCode: String = "The code has an error."
     static let otherResult: String = "The query returns a different result."
 
+    /// Whether it stands for unrelated errors, so that its count says little about the class.
+    package var isOtherError: Bool { text == ErrorKind.other.rawValue }
+
     /// What an attempt stores. It survives changes to the rest of the lab.
     var key: UInt32 {
         var hash = TraceHash()

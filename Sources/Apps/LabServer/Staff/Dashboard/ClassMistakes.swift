@@ -50,7 +50,8 @@ struct ClassMistakes {
             }
         }
         func rank(_ item: Item, _ count: Int) -> (Int, Int, Int, String, String) {
-            (item.mistake.isGuess ? 1 : 0, -count, item.step, item.mistake.task, item.mistake.text)
+            let comesLast = item.mistake.isGuess || item.mistake.isOtherError
+            return (comesLast ? 1 : 0, -count, item.step, item.mistake.task, item.mistake.text)
         }
         counts = learners.map { ($0.key, $0.value.count) }.sorted { rank($0.0, $0.1) < rank($1.0, $1.1) }
     }
