@@ -85,6 +85,15 @@ struct PresentingTests {
             ])
     }
 
+    @Test func errorsOfNoKnownKindComeLast() async throws {
+        for name in ["Learner 09", "Learner 10", "Learner 11"] {
+            try await site.site.type(#"throw new Error("no")"#, at: AssignedLab.path, headers: site.add(name).headers)
+        }
+        let page = try await site.get(site.path("") + "?show=mistakes")
+        let rows = page.body.matches(of: /"figure">(\d+).*?"text">([^<]*)/).map { "\($0.1) \($0.2)" }
+        #expect(rows.last == "3 A command fails for another reason.")
+    }
+
     @Test func typedAndRightAnswersReachTheProjectorOnRequest() async throws {
         let path = site.path("questions/\(AssignedLab.id)") + "?names=hidden"
         let hidden = try await site.get(path).body
