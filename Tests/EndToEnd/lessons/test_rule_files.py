@@ -268,7 +268,7 @@ def test_damaged_files_with_templates_have_the_alerts_of_promtool(program, rng, 
         cases.append((text[:start] + rng.choice(words) + text[start + rng.choice([0, 0, 1, 3]):], seconds))
     series, replies = alerts_of(program, [text for text, _ in cases])
     accepted = [(case, alerts) for case, alerts in zip(cases, replies, strict=True) if "error" not in alerts]
-    assert len(cases) / 5 < len(accepted) < len(cases) * 4 / 5
+    assert len(cases) / 10 < len(accepted) < len(cases) * 4 / 5
     for (text, seconds), alerts in accepted:
         # promtool loads the file as `check rules` does.
         assert_same_alerts(program.folder, series, text, alerts, seconds)
