@@ -139,7 +139,8 @@ struct SafeDefaultsTests {
         let blocks = "```shell wrong \"right after all\" fails=Indexed\n\(ConstraintLab.solution.line())\n```"
         let lab = ConstraintLab(head: Self.safe, blocks: blocks, comment: "// evidence ok: nothing is drawn")
         let findings = try lab.findings(isStrict: true)
-        #expect(!findings.isEmpty && !findings.contains { $0.contains("silences") }, "\(findings)")
+        #expect(!findings.isEmpty)
+        #expect(!findings.contains { $0.contains("silences") }, "\(findings)")
     }
 
     @Test func commentsThatHoldAreNoFindings() throws {

@@ -172,7 +172,7 @@ struct TaskList {
         let sentence = quantity.sentence.replacing(" %", with: "\u{A0}%")
         let followsOpenTask = verdicts.prefix { $0.id != verdict.id }.contains { !$0.holds }
         let reason = followsOpenTask ? "Finish the tasks above first." : "The task needs more than this limit."
-        let problem: String = verdict.problem ?? reason
+        let problem = verdict.problem ?? reason
         let rest = quantity.isMet && !isDone && !showsAdvice && !isPaused ? ". " + problem : ""
         return "<div class=\"quantity\" data-label=\"\(quantity.label)\">\(sentence)\(rest)\(meter)</div>"
     }

@@ -100,7 +100,7 @@ struct LabsPage {
         let tag: Markup? =
             schedule.hides(id)
             ? "<span class=\"tag\">hidden</span>" : isModified ? "<span class=\"tag\">modified rules</span>" : nil
-        let link: String = rules.map { "\($0.preset.title) rules" } ?? "Rules"
+        let link = rules.map { "\($0.preset.title) rules" } ?? "Rules"
         let code: Markup =
             "<a class=\"tag on\" href=\"\(url: request.address.startCode(of: id))\" aria-label=\"Start code of \(title)\">Start code</a>"
         let name = LabGroup.field(ofLab: id)
