@@ -58,7 +58,8 @@ struct SpecificationTests {
         let step = try #require(lab.steps.first)
         #expect(step.id == "add-a-shard-under-load")
         #expect(step.checks.map(\.points) == [10])
-        #expect(step.wrongs.flatMap(\.fails).map(\.name) == [step.checks[0].title, step.checks[0].title])
+        let title = step.checks[0].title
+        #expect(step.wrongs.map { $0.fails.map(\.name) } == [[title], [title, "balancer-off"]])
         #expect(
             step.referenceSolutions.map(\.source) == [
                 """
