@@ -82,7 +82,10 @@ extension Machine {
             var refused = ShellError(error, of: method, at: span)
             if rules.namesErrorsByService, let name = error.simulatedServiceName(of: method) { refused.name = name }
             if let unknown = error.extra?["unknownNode"]?.string,
-                let near = nearest(unknown, in: world.cluster.nodeNames)
+                let near = world.cluster.nodeNames.first(where: {
+                    $0.hasSuffix("-" + unknown) && !$0.hasPrefix("config")
+                })
+                    ?? nearest(unknown, in: world.cluster.nodeNames)
             {
                 refused.remedy = "Did you mean \(near)?"
             }
