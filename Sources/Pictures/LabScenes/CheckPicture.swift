@@ -1,5 +1,4 @@
 package import LabEngine
-import LabFormat
 import LabSandbox
 package import Scenes
 import SimKernel
@@ -41,7 +40,7 @@ package struct CheckPicture: Sendable {
         let end = session.replay(run) { begin in
             WaitSampler(from: max(next, begin), tracesRequests: stage.showsRequests) { sandbox in
                 recorder.note(sandbox)
-                if best == nil || run.block.peak != nil, !meter.isExhausted,
+                if best == nil || run.hasPeak, !meter.isExhausted,
                     let weight = meter.measure({ session.weight(of: sandbox, in: run) }),
                     weight > best?.weight ?? -.infinity
                 {
@@ -61,10 +60,10 @@ package struct CheckPicture: Sendable {
             ? "at the end of" : elapsed < 1 ? "at the start of" : "\(Figure.span(seconds: elapsed)) into"
         self.run = run
         hasRequests = !RequestsScene.subjects(in: end).isEmpty
-        overview = run.block.scene?.name == RequestsScene.kind ? own.scene.kind : nil
+        overview = run.scene == RequestsScene.kind ? own.scene.kind : nil
         self.stage = stage.at(moment)
         playback = recorder.finish(end)
         seconds = moment.seconds
-        place = "\(time) \(session.plan.replaced(run.block.title))"
+        place = "\(time) \(run.title)"
     }
 }

@@ -68,10 +68,10 @@ package struct Stage: Sendable {
 
     /// Takes the scene and the parts of a check's run, and counts losses from its start.
     func showing(_ run: ShownRun, of session: Session, kind chosen: String?) -> Stage {
-        let kind = (chosen ?? run.block.scene?.name).flatMap(SceneRegistry.scene) ?? type(of: scene)
+        let kind = (chosen ?? run.scene).flatMap(SceneRegistry.scene) ?? type(of: scene)
         let keepsParts = kind.kind == scene.kind || kind is RequestsScene.Type
         var stage = self
-        stage.focus = Focus(run.block.parts?.map(session.plan.replaced) ?? (keepsParts ? focus.names : []))
+        stage.focus = Focus(run.parts ?? (keepsParts ? focus.names : []))
         if kind is RequestsScene.Type { stage.focus.ownTimeouts = session.ownTimeouts }
         stage.focus.hidesPlans = stage.focus.hidesPlans || focus.hidesPlans
         stage.focus.since = run.start.inSeconds

@@ -1,26 +1,35 @@
 import BSON
-package import LabFormat
+import LabFormat
 package import LabSandbox
 import LabShell
+import Signatures
 package import SimKernel
 
-/// A run of a check that its author has marked with a `show` block.
+/// A run of a check that its author has marked with a `show` block, or the test of a broken `no-failover`.
 package struct ShownRun: Sendable {
-    /// The check's position in its step, from 1.
+    fileprivate enum Source: Sendable {
+        case check(TimedRun, ShowBlock)
+        case failover(FailoverTest)
+    }
+
+    /// The position of its verdict in the step, from 1.
     package let check: Int
-    package let block: ShowBlock
     /// The block's position among those of its check, from 1.
     package let blockNumber: Int
     package let hasFailed: Bool
-    fileprivate let run: TimedRun
+    /// Such as "the sale".
+    package let title: String
+    /// These replace the step's scene and parts.
+    package let scene: String?
+    package let parts: [String]?
+    package let start: Micros
+    package let end: Micros
+    fileprivate let source: Source
 
-    /// After the seconds that the block skips, unless the run is shorter.
-    package var start: Micros {
-        let start = run.start + Micros.seconds(Int64(block.skippedSeconds))
-        return start < end ? start : run.start
-    }
+    /// Whether it rests where an expression is highest.
+    package var hasPeak: Bool { block?.peak != nil }
 
-    package var end: Micros { run.end }
+    fileprivate var block: ShowBlock? { if case .check(_, let block) = source { block } else { nil } }
 }
 
 extension Session {
@@ -36,6 +45,7 @@ extension Session {
         else { return nil }
         let failing = verdicts.firstIndex { !$0.holds }
         if let failing, let run = shownRun(ofCheck: failing + 1, in: verdicts, hasFailed: true) { return run }
+        if let run = failoverRun(in: verdicts) { return run }
         if let kept,
             let run = shownRun(ofCheck: kept, in: verdicts, hasFailed: true)
                 ?? shownRun(ofCheck: kept, in: verdicts, hasFailed: false, preferring: block)
@@ -64,21 +74,43 @@ extension Session {
         else { return nil }
         let runs = hasFailed ? [verdict.failedRun].compactMap(\.self) : verdict.passedRuns
         let marked = runs.compactMap { run in
-            check.shows.firstIndex { $0.function.map { run.names.contains($0.text) } ?? true }.map {
-                ShownRun(check: number, block: check.shows[$0], blockNumber: $0 + 1, hasFailed: hasFailed, run: run)
+            check.shows.firstIndex { $0.function.map { run.names.contains($0.text) } ?? true }.map { index in
+                let block = check.shows[index]
+                let afterWarmUp = run.start + Micros.seconds(Int64(block.skippedSeconds))
+                return ShownRun(
+                    check: number, blockNumber: index + 1, hasFailed: hasFailed, title: plan.replaced(block.title),
+                    scene: block.scene?.name, parts: block.parts?.map(plan.replaced),
+                    start: afterWarmUp < run.end ? afterWarmUp : run.start, end: run.end, source: .check(run, block))
             }
         }
         return marked.first { $0.blockNumber == block } ?? marked.first
     }
 
+    private func failoverRun(in verdicts: [Verdict]) -> ShownRun? {
+        let id = RiskKind.noFailover.rawValue
+        guard let index = verdicts.firstIndex(where: { $0.id == id && !$0.holds }),
+            let risk = rejectedRisks.first(where: { $0.id == id }),
+            let test = FailoverTest(of: risk, in: state.sandbox.cluster)
+        else { return nil }
+        // Only the scene of the hosts draws the config servers.
+        return ShownRun(
+            check: index + 1, blockNumber: 1, hasFailed: true, title: test.title,
+            scene: test.isConfigSet ? "shards" : "replicas",
+            parts: test.isConfigSet ? [] : [test.setName, "votes", "majority"], start: state.now,
+            end: state.now + FailoverTest.duration, source: .failover(test))
+    }
+
     /// Simulates the run again, and returns the sandbox at its end.
     package func replay(_ shown: ShownRun, sampler: @escaping (Micros) -> WaitSampler?) -> Sandbox? {
-        evaluator.replay(shown.run, of: step.checks[shown.check - 1], sampler: sampler)
+        switch shown.source {
+        case .check(let run, _): evaluator.replay(run, of: step.checks[shown.check - 1], sampler: sampler)
+        case .failover(let test): test.run(on: state.sandbox, sampler: sampler)
+        }
     }
 
     /// The value of the block's `peak`, or 1 if its `when` is true, in a sample of the run.
     package func weight(of sandbox: Sandbox, in shown: ShownRun) -> Double? {
-        guard let source = shown.block.peak?.text ?? shown.block.when.map({ "(\($0.text)\n) ? 1 : null" }) else {
+        guard let source = shown.block?.peak?.text ?? shown.block?.when.map({ "(\($0.text)\n) ? 1 : null" }) else {
             return nil
         }
         var evaluator = state.evaluator(stepStart, in: CopyOnWrite(sandbox))

@@ -79,7 +79,7 @@ struct ReplicaCard {
         if view.isWriting, needed > 1, group.members.contains(where: \.isCutOff) {
             let counts = "A write needs \(needed) members, and the primary's side has \(side)."
             say(needed > side ? "Writes block" : "Writes go on", needed > side ? .failure : .good, counts)
-        } else if view.isWriting, needed > view.availableCopies {
+        } else if view.isWriting || view.isAboutMajority, needed > view.availableCopies {
             say("Writes block", .failure, Self.shortage(needing: needed, in: view))
         } else if view.topic == .latency, view.primary?.region != nil, needed > 0, needed <= side {
             guard needed > 1 else { return say("Only 1 copy", .warning, "A write waits for no other member.") }

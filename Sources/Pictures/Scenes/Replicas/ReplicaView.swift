@@ -26,6 +26,8 @@ struct ReplicaView: Equatable {
     var showsTerms: Bool = false
     /// Whether menus change the votes of the members that exist, instead of adding members.
     var isAboutVotes: Bool = false
+    /// Whether the card judges majority writes, even if no client sends any.
+    var isAboutMajority: Bool = false
     var documents: DocumentPanel?
     var values: ValuePanel?
 
@@ -81,7 +83,7 @@ struct ReplicaView: Equatable {
         }
     }
 
-    private var writeConcern: String? { clients.last { !$0.isReader }?.acknowledgement }
+    private var writeConcern: String? { isAboutMajority ? "majority" : clients.last { !$0.isReader }?.acknowledgement }
     private var needsMajority: Bool { writeConcern == "majority" }
 
     /// A member that is down or cut off and has acknowledged writes that it cannot replicate.

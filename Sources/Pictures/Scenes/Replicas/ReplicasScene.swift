@@ -26,6 +26,7 @@ package struct ReplicasScene: Scene {
 
     private static let termsPart: String = "terms"
     private static let votesPart: String = "votes"
+    private static let majorityPart: String = "majority"
     private static let roundingSeconds: Double = 1e-7
 
     package static func subjects(in sandbox: Sandbox) -> [String] {
@@ -59,6 +60,7 @@ package struct ReplicasScene: Scene {
                 setupAge: sandbox.now.inSeconds - focus.since + Self.roundingSeconds)
             view.showsTerms = focus.names.contains(Self.termsPart)
             view.isAboutVotes = focus.names.contains(Self.votesPart)
+            view.isAboutMajority = focus.names.contains(Self.majorityPart)
             view.values = values
             if database == nil, let set, let namespace = namespaces.first {
                 view.documents = DocumentPanel(
@@ -131,7 +133,7 @@ package struct ReplicasScene: Scene {
     }
 
     package var extraParts: [String] {
-        Topic.allCases.map(\.rawValue) + [Self.termsPart, Self.votesPart] + dataParts
+        Topic.allCases.map(\.rawValue) + [Self.termsPart, Self.votesPart, Self.majorityPart] + dataParts
     }
 
     package var caption: String { view?.caption ?? "There is no replica set or database yet." }

@@ -1,0 +1,66 @@
+import BSON
+import LabSandbox
+import ShardCluster
+import SimKernel
+
+/// Shows why `no-failover` is broken: on a copy of the sandbox, the host that the replica set depends on fails.
+struct FailoverTest: Sendable {
+    let setName: String
+    let isConfigSet: Bool
+    let host: String
+
+    static let duration: Micros = warmUp + outage
+
+    private static let warmUp: Micros = .seconds(5 as Int64)
+    private static let outage: Micros = .seconds(30 as Int64)
+    private static let database: String = "failover_test"
+
+    /// A set that has already lost members is not told which host matters, and loses that of its primary.
+    init?(of risk: ReviewedRisk, in cluster: Cluster) {
+        let shard = cluster.shards.last { $0.name == risk.subject }
+        let set = shard?.replicaSet ?? cluster.configServers
+        let hosts = set.members.map { Self.hostName(of: $0.host) }
+        guard let host = hosts.first(where: { risk.message.hasPrefix("If \($0) ") }) ?? set.primary.map({ hosts[$0] })
+        else { return nil }
+        self.host = host
+        setName = risk.subject
+        isConfigSet = shard == nil
+    }
+
+    var title: String { "a 30 s outage of \(host.prefix { $0 != "." })" }
+
+    /// Returns the sandbox at the end; nil if the simulation was stopped.
+    func run(on original: Sandbox, sampler: (Micros) -> WaitSampler?) -> Sandbox? {
+        var sandbox = original
+        sandbox.waitsBehindLoads = false
+        startWrites(on: &sandbox)
+        do {
+            try sandbox.wait(Self.warmUp, sampler: sampler(sandbox.now))
+            let running = sandbox.cluster.allMembers.filter(sandbox.cluster.isRunning).map(sandbox.cluster.name)
+            for member in running where Self.hostName(of: member) == host {
+                _ = try sandbox.call("faults.kill", [.string(member)])
+            }
+            try sandbox.wait(Self.outage, sampler: sampler(sandbox.now))
+        } catch {
+            return nil
+        }
+        return sandbox
+    }
+
+    /// The client needs a router that reaches the set without a login. Otherwise the test shows only the members.
+    private func startWrites(on sandbox: inout Sandbox) {
+        var prepared = sandbox
+        let reply = prepared.run(
+            ["enableSharding": .string(Self.database), "primaryShard": .string(setName)], database: "admin")
+        let client: BSONDocument = [
+            "name": "test", "from": .string(sandbox.configuration.region), "inserts": 5,
+            "collection": .string(Self.database + ".writes"), "writeConcern": ["w": "majority"],
+        ]
+        guard reply["ok"]?.double == 1, (try? prepared.call("regions.probe", [.document(client)])) != nil else {
+            return
+        }
+        sandbox = prepared
+    }
+
+    private static func hostName(of member: String) -> String { String(member.prefix { $0 != ":" }) }
+}
