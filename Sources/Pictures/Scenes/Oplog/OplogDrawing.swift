@@ -8,7 +8,7 @@ struct OplogDrawing {
     let canvas: Canvas
 
     private var chart: Rect { canvas.pick(Rect(104, 24, 536, 66), narrow: Rect(80, 20, 206, 38)) }
-    private var axisY: Double { canvas.bounds.maxY - 20 }
+    private var axisY: Double { canvas.bounds.maxY - (scene.replay == nil ? 20 : 96) }
 
     private func x(_ time: Int64) -> Double {
         let share = Double(time - scene.start) / Double(Int64(scene.writes.count) * scene.barSeconds)
@@ -27,7 +27,8 @@ struct OplogDrawing {
         if let backup = scene.backup { canvas.named(["backup"]) { drawMark("dump", at: backup, .good) } }
         // If not all fit, members that are up to date give way.
         var rows = Array(scene.rows.enumerated())
-        while rows.count > canvas.pick(5, narrow: 4) {
+        let maxRows = scene.replay == nil ? canvas.pick(5, narrow: 4) : 2
+        while rows.count > maxRows {
             rows.remove(at: rows.lastIndex { scene.remark(on: $0.element).isEmpty } ?? rows.count - 1)
         }
         let area = Rect(0, chart.maxY + 22, canvas.bounds.width, axisY - chart.maxY - 22)
@@ -38,6 +39,8 @@ struct OplogDrawing {
             canvas.text("\(scene.rows.count - rows.count) more", at: Point(0, axisY + 12), .small, maxWidth: 56)
         }
         drawAxis()
+        let entries = canvas.pick(Rect(chart.x, axisY + 30, 610, 66), narrow: Rect(0, axisY + 30, 352, 66))
+        canvas.named(["replay"]) { scene.replay?.draw(in: entries, on: canvas) }
     }
 
     private func drawWindow() {

@@ -41,6 +41,11 @@ extension OplogScene {
         if let end = row.endOfOlderReplay {
             return SceneEvent("\(row.name) mixes the dump of \(clock(position)) with a replay up to \(clock(end)).")
         }
+        if let missing = replay?.missing, missing > 0 {
+            return SceneEvent(
+                "The replay stopped too early: \(row.name) lacks \(countedWrites(missing)) from before the \(accident.word).",
+                isFailure: true)
+        }
         return SceneEvent("\(row.name) has the data as of \(clock(position)).")
     }
 
@@ -95,6 +100,7 @@ extension OplogScene {
             [$0.name, $0.state, figure(of: $0), remark(on: $0).isEmpty ? "up to date" : remark(on: $0)]
         }
         return [SceneTable("Members", columns: ["member", "state", figureTitle, "position"], rows: cells)]
+            + [replay?.table].compactMap(\.self)
     }
 
     package func textDrawing(on surface: Surface) -> [String]? {
@@ -124,7 +130,7 @@ extension OplogScene {
                 lines.append(line(row.name, Array(repeating: "─", count: cells(upTo: time)) + ["●"]))
             }
         }
-        return lines + [""] + tables[0].table.lines(on: surface)
+        return lines + tables.flatMap { [""] + $0.table.lines(on: surface) }
     }
 
     package func events(since earlier: Self) -> [SceneEvent] {

@@ -23,6 +23,7 @@ package struct OplogScene: Scene {
 
     private(set) var set: OplogSnapshot?
     private(set) var rows: [Row] = []
+    private(set) var replay: ReplayedEntries?
     let collection: Namespace?
     /// Times are seconds since 1970.
     let now: Int64
@@ -70,6 +71,11 @@ package struct OplogScene: Scene {
             rows.append(
                 Row(name: other.name, member: other.leader, restore: other.marks, position: time.map { Int64($0) }))
         }
+        if focus.names.contains(ReplayedEntries.part), let collection, let accident = set.accident,
+            let marks = rows.compactMap(\.restore).first
+        {
+            replay = ReplayedEntries(of: collection, in: cluster[shard].oplog, around: accident, marks: marks)
+        }
         let oldest = (rows.compactMap(\.position) + [windowStart, backup ?? now]).min() ?? now
         let span = max(now - max(set.createdAt, oldest - (now - oldest) / 3), 1)
         barSeconds = Self.roundSpans.first { $0 * Self.maxBars >= span } ?? (span / Self.maxBars / 3_600 + 1) * 3_600
@@ -79,7 +85,7 @@ package struct OplogScene: Scene {
         writes = zip(totals, totals.dropFirst()).map { max(0, $1 - $0) }
     }
 
-    package var extraParts: [String] { collection.map { [$0.text] } ?? [] }
+    package var extraParts: [String] { collection.map { [$0.text, ReplayedEntries.part] } ?? [] }
 
     /// The bytes of a full bar. A single burst is cut off, so that it does not flatten all other bars.
     static func fullBar(of bars: [Int64]) -> Int64 {

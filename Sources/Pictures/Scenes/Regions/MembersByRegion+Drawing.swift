@@ -5,6 +5,8 @@ import Wording
 extension MembersByRegion {
     private static let maxMembersPerRegion = 3
 
+    private var logHeight: Double { logs == nil ? 0 : 34 }
+
     func draw(on canvas: Canvas, _ map: RegionMap, target: RegionsSnapshot?) {
         var seats: [Int: Rect] = [:]
         for region in map.shown {
@@ -15,7 +17,8 @@ extension MembersByRegion {
             }
             let shown = (notable + all.filter { !notable.contains($0) }).prefix(Self.maxMembersPerRegion).sorted()
             let row: Rect = canvas.pick(
-                Rect(box.x + 10, 76, box.width - 20, 60), narrow: Rect(box.x + 4, 62, box.width - 8, 48))
+                Rect(box.x + 10, 76, box.width - 20, 60 + logHeight),
+                narrow: Rect(box.x + 4, 62, box.width - 8, 48 + logHeight))
             for (member, seat) in zip(shown, row.columns(shown.count, gap: canvas.pick(6, narrow: 3), maxWidth: 190)) {
                 seats[member] = seat
             }
@@ -63,6 +66,12 @@ extension MembersByRegion {
             }
             let crown = MemberCircle.crown(at: Point(seat.x + 15, seat.y - 3), size: 10)
             if member.isPrimary { canvas.fill(crown, .solid, .owner(member.region)) }
+            let margin: Double = canvas.pick(9, narrow: 4)
+            canvas.named([LogEnds.part]) {
+                let box = Rect(seat.x + margin, seat.maxY - logHeight, seat.width - 2 * margin, logHeight)
+                logs?.draw(index, in: box, on: canvas)
+            }
+            let centre = seat.centre.moved(0, -logHeight / 2)
             let isNarrow = seat.width < 100
             let hasPriority = !isNarrow && replicas.members.contains { $0.priority != member.priority }
             let name = isNarrow ? String(member.name.split(separator: "-").last ?? "") : member.name
@@ -71,11 +80,11 @@ extension MembersByRegion {
                 detail = member.isCutOff && seat.width > 50 ? "cut off" : ""
             }
             canvas.labels(
-                name, detail, at: seat.centre.moved(0, hasPriority ? -7 : 0), detailInk: condition.ink,
+                name, detail, at: centre.moved(0, hasPriority ? -7 : 0), detailInk: condition.ink,
                 anchor: .middle, maxWidth: seat.width - 6)
             guard hasPriority else { return }
             canvas.text(
-                "priority \(Figure.decimal(member.priority))", at: seat.centre.moved(0, canvas.pick(17, narrow: 15.8)),
+                "priority \(Figure.decimal(member.priority))", at: centre.moved(0, canvas.pick(17, narrow: 15.8)),
                 .small, anchor: .middle,
                 maxWidth: seat.width - 6)
         }

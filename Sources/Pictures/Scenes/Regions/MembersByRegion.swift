@@ -7,6 +7,7 @@ struct MembersByRegion: RegionContent {
     let replicas: RegionalSet
     let snapshot: RegionsSnapshot
     let focus: Focus
+    let logs: LogEnds?
 
     /// A smaller lag or age is normal between continents.
     static let noticeableSeconds = 5.0
@@ -53,6 +54,7 @@ struct MembersByRegion: RegionContent {
     }
 
     var caption: String {
+        if let failure = logs?.failure { return failure }
         if let down = replicas.members.first(where: \.isDown) {
             if primary != nil, let client = replicas.clients.first(where: isStalled) {
                 let wait = "\(Figure.decimal(client.stalledSeconds, places: 0)) s"

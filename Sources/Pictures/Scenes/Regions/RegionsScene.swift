@@ -1,6 +1,7 @@
 import CloudPlatform
 package import LabSandbox
 import LabViews
+import ShardCluster
 import Wording
 
 /// A box for each region, with a replica set, multi-leader stores or balancers in them.
@@ -14,17 +15,22 @@ package struct RegionsScene: Scene {
 
     let snapshot: RegionsSnapshot
     private let focus: Focus
+    private var logs: LogEnds?
 
     package static func subjects(in sandbox: Sandbox) -> [String] { sandbox.platform.regionSubjects(sandbox.cluster) }
 
     package init(_ sandbox: Sandbox, focus: Focus) {
         snapshot = sandbox.platform.regionsSnapshot(sandbox.cluster, names: focus.names)
         self.focus = focus
+        guard focus.names.contains(LogEnds.part), case .replicaSet(let set) = snapshot.subject,
+            let shard = sandbox.cluster.shards.last(where: { $0.name == set.name })
+        else { return }
+        logs = LogEnds(sandbox.cluster.replicaGroup(of: shard.id), requiredCopies: set.clients.first?.requiredCopies)
     }
 
     private var content: any RegionContent {
         switch snapshot.subject {
-        case .replicaSet(let set): MembersByRegion(replicas: set, snapshot: snapshot, focus: focus)
+        case .replicaSet(let set): MembersByRegion(replicas: set, snapshot: snapshot, focus: focus, logs: logs)
         case .stores(let stores): StoresByRegion(all: stores, snapshot: snapshot, planned: focus.names.first)
         case .balancing(let balancing): BalancersByRegion(balancing: balancing, snapshot: snapshot, focus: focus)
         }
@@ -39,12 +45,13 @@ package struct RegionsScene: Scene {
     }
 
     package var caption: String { snapshot.regions.isEmpty ? "Nothing spans regions yet." : content.caption }
+    package var captionIsFailure: Bool { logs?.failure != nil }
     package var headlines: [Headline] { snapshot.regions.isEmpty ? [] : content.headlines }
     package var level: Level? { content.level }
 
     /// `age` and `writes` choose what the headline and the time chart measure.
     package var extraParts: [String] {
-        guard case .balancing(let balancing) = snapshot.subject else { return ["age", "writes"] }
+        guard case .balancing(let balancing) = snapshot.subject else { return ["age", "writes", LogEnds.part] }
         return balancing.members.map(\.name)
     }
 

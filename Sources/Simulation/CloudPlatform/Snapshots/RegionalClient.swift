@@ -17,6 +17,8 @@ package struct RegionalClient: Sendable, Equatable {
     package var isRunning: Bool
     package var preference = ReadPreference.Mode.primary.rawValue
     package var maxStalenessSeconds: Int64?
+    /// The `w` of its writes, if that is a number.
+    package var requiredCopies: Int?
     /// By the member's position: all answered reads, and the current reads per second.
     package var reads: [Int64]
     package var readRates: [Double]
@@ -105,6 +107,8 @@ extension Platform {
         let preference = pools.clients[run.specification.reads].specification.preference
         client.preference = preference.mode.rawValue
         client.maxStalenessSeconds = preference.maxStaleness
+        client.requiredCopies = pools.clients[run.specification.writes].specification.writeConcern["w"]?.int64.map(
+            Int.init)
         client.failed = run.failed
         client.maxAgeSeconds = run.tally.maxStaleness.inSeconds
         client.lastError = run.problems.last?.message
