@@ -84,7 +84,7 @@ scene.addEventListener('pointerdown', (start) => {
   const chunk = chunkOnAxis(start)
   const part = chunk ?? start.target.closest('.part')
   if (!part || !start.isPrimary || start.button !== 0) return
-  const isDirect = part.matches('.split') || menuOf(part)?.querySelector('data')
+  const isDirect = part.matches('.split, .direct') || menuOf(part)?.querySelector('data')
   // The next action does not have to wait for the playback of the last one.
   if (isDirect && viewing.isUnfinished && (viewing.isSceneAction || hasTiles(scene))) skipToEnd()
   const drops = dropsOf(part)

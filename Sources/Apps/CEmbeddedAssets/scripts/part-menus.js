@@ -17,8 +17,8 @@ export function closeMenu({ refocus = false } = {}) {
 function openMenu(part, pointer) {
   const menu = menuOf(part)
   if (!menu) return
-  // A place to split, a + and a − have only one command.
-  if (part.matches('.split, .resize')) return menu.querySelector(ENTRY).click()
+  // A place to split, a +, a − and a switch have only one command.
+  if (part.matches('.split, .resize, .direct')) return menu.querySelector(ENTRY).click()
   menu.classList.add('open')
   part.setAttribute('aria-expanded', 'true')
   open = { part, menu }
@@ -37,11 +37,23 @@ function focusNeighbour(selector, container, step) {
   all.at((all.indexOf(document.activeElement) + step) % all.length).focus()
 }
 
+// A prediction that links to `answer` takes the name of the shard that is clicked, even through one of its chunks.
+function answer({ target, clientX, clientY }) {
+  const field = document.querySelector('[aria-current=step] [data-predict]:has([data-spotlight~=answer]) [name=value]')
+  const shapes = field && target.closest('#scene') ? document.elementsFromPoint(clientX, clientY) : []
+  const shard = shapes.map((shape) => shape.closest('[data-part~=answer]')).find(Boolean)
+  if (!shard) return false
+  field.value = shard.dataset.part.split(' ').at(-1)
+  field.form.querySelector('[value=answer]').click()
+  return true
+}
+
 document.addEventListener('click', (event) => {
+  if (!event.defaultPrevented && answer(event)) return event.preventDefault()
   const part = event.target.closest('#scene .part')
   const entry = event.target.closest(ENTRY)
   // The second half of a double click must not act on what the first has put under the pointer.
-  if (event.detail > 1 && (entry || part?.matches('.split')) && event.pointerType !== 'touch')
+  if (event.detail > 1 && (entry || part?.matches('.split, .direct')) && event.pointerType !== 'touch')
     return event.preventDefault()
   const wasOpen = open?.part
   closeMenu({ refocus: entry !== null })

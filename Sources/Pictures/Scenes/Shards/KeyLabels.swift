@@ -48,11 +48,13 @@ struct KeyLabels {
 
     /// "before Gus", "Gus until Ivy", "from Ivy"
     func words(for range: ShardKeyRange) -> String {
-        if range == pattern.keySpace { return "all keys" }
-        if pattern.fields[0].hashed { return labels(of: range)[0][0].replacing("hashes", with: "hash") }
-        if range.min == pattern.globalMin { return "before " + text(of: range.max) }
-        return range.max == pattern.globalMax
-            ? "from " + text(of: range.min) : "\(text(of: range.min)) until \(text(of: range.max))"
+        guard pattern.fields[0].hashed, range != pattern.keySpace else { return words(from: range.min, to: range.max) }
+        return labels(of: range)[0][0].replacing("hashes", with: "hash")
+    }
+
+    func words(from low: KeyBound, to high: KeyBound) -> String {
+        if low == pattern.globalMin { return high == pattern.globalMax ? "all keys" : "before " + text(of: high) }
+        return high == pattern.globalMax ? "from " + text(of: low) : "\(text(of: low)) until \(text(of: high))"
     }
 
     /// A chunk whose documents share a value is labelled with that value instead of its bounds.

@@ -13,13 +13,15 @@ extension ShardsScene {
         let duplicates = tileText?.duplicates ?? ""
         if let marked = tileText?.markedValue { return marked }
         if let news = trouble ?? request ?? work?.overload { return news + duplicates }
-        let state = workload ?? movement ?? busiestShard ?? zoneSummary ?? tileText?.distribution ?? rest
+        let state =
+            tileText?.balance ?? workload ?? movement ?? busiestShard ?? zoneSummary ?? tileText?.distribution ?? rest
         return state + duplicates
     }
 
     package var captionIsFailure: Bool {
         if tileText?.markedValue != nil { return true }
-        return work?.overload != nil && hosts == nil && !data.shards.isEmpty && trouble == nil && request == nil
+        guard hosts == nil, !data.shards.isEmpty, trouble == nil else { return false }
+        return work?.overload != nil && (request == nil || typicalQuery != nil)
     }
 
     private var tileText: TileText? { tiles.map { TileText(scene: self, tiles: $0) } }
@@ -27,7 +29,7 @@ extension ShardsScene {
     package func textDrawing(on surface: Surface) -> [String]? { tileText?.lines(on: surface) }
 
     private var workload: String? {
-        guard options.contains(.batchTime), let load, load.isRunning else { return nil }
+        guard options.contains(.batchTime), tiles == nil, let load, load.isRunning else { return nil }
         let shards = counted(data.shards.count { $0.chunks > 0 }, "shard")
         let start = "\(counted(load.clients, "client")) \(load.clients == 1 ? "writes" : "write") to \(shards)"
         if data.balancer == .working { return start + ", while the balancer is still moving chunks." }
@@ -90,6 +92,7 @@ extension ShardsScene {
             let all: String = asked.count == 2 ? "both" : "all \(asked.count)"
             let several: String = asked.count == data.shards.count ? all : "\(asked.count)"
             let shards = asked.count == 1 ? "only \(data.shards[first].name)" : "\(several) shards"
+            if let typicalQuery { return "Every \"\(typicalQuery)\" query asks \(shards)." }
             sentences.append(
                 queryOnlyLooksTargeted
                     ? "The query is not targeted: it asked \(shards) because no other has chunks."
@@ -213,7 +216,7 @@ extension ShardsScene {
         let rows = data.shards.indices.map(tableRow) + future.map { [$0.0, $0.1, "0", "0", "0 B", "0"] }
         let title = data.namespace.map { "Shards of \($0.text)" } ?? "Shards"
         let shards = SceneTable(title, columns: ["shard", "state", "chunks", "documents", "size", "new"], rows: rows)
-        if let tileText { return [shards, tileText.table] }
+        if let tileText { return [shards, tileText.table] + (gap.map { [$0.table] } ?? []) }
         guard let axis = data.axis else { return [shards] }
         var tables: [SceneTable] = [shards] + (gap.map { [$0.table] } ?? [])
         if let query = axis.query {

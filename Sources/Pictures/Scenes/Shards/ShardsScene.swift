@@ -1,3 +1,4 @@
+import BSON
 import CloudPlatform
 package import LabSandbox
 import ShardCluster
@@ -7,10 +8,11 @@ import SimKernel
 package struct ShardsScene: Scene {
     /// The names in `parts` that change what is shown.
     enum Option: String, Sendable {
-        case databases, jumbo, batchTime, share, cpu, gap, duplicates, zones
+        case databases, jumbo, batchTime, share, cpu, gap, duplicates, zones, blocks
         /// Learners have to find out for themselves why the balancer skips a chunk.
         case noFlags = "no-flags"
         case allQueries = "all-queries"
+        case typicalQuery = "typical-query"
     }
 
     struct AskedShards: Sendable, Equatable {
@@ -31,6 +33,8 @@ package struct ShardsScene: Scene {
     let queryRate: Double
     /// The shards that each query of a load asks, the most first. Empty unless the step asks for `all-queries`.
     let askedByQuery: [AskedShards]
+    /// The name of the load's query that the key axis shows in place of one from the shell.
+    private(set) var typicalQuery: String?
     /// The fraction of time that each shard is busy; empty without a load.
     let utilisation: [String: Double]
     let atlas: RequestedCluster?
@@ -92,8 +96,16 @@ package struct ShardsScene: Scene {
                 data.balancer = .idle
             }
         }
+        if options.contains(.typicalQuery), let axis = data.axis, axis.query == nil, axis.inserted == nil,
+            let busiest = ownQueries.max(by: { $0.offeredRate < $1.offeredRate }), busiest.offeredRate > 0,
+            busiest.usualShards.count > 1, let query = Self.route(of: busiest, in: sandbox)
+        {
+            data.axis?.query = query
+            typicalQuery = busiest.name
+        }
         self.data = data
-        work = !tileParts.isEmpty || focus.names.contains(Option.cpu.rawValue) ? ClusterLoad(sandbox) : nil
+        let showsCPU = !tileParts.isEmpty || options.contains(.cpu) || options.contains(.blocks)
+        work = showsCPU ? ClusterLoad(sandbox) : nil
         gap = options.contains(.gap) ? BalancerGap(of: data, in: sandbox.cluster) : nil
         let insertWork = load?.isRunning == true ? sandbox.platform.shardUtilisation : [:]
         utilisation = work?.cpu ?? insertWork
@@ -103,7 +115,10 @@ package struct ShardsScene: Scene {
         planned = names.filter { !$0.contains(".") && !known.contains($0) }
         hosts = families.isEmpty || !wanted.isEmpty ? nil : HostPlan(sandbox.cluster.hostSnapshots, focus: focus)
         let path = tilesPart?.dropFirst("tiles/".count).split(separator: ".").map(String.init)
-        if let path, hosts == nil, known.count == present.count, present.count + planned.count <= Tiles.maxShards {
+        let fits = hosts == nil && known.count == present.count && present.count + planned.count <= Tiles.maxShards
+        if fits, options.contains(.blocks) {
+            tiles = Tiles(blocksOf: data, in: sandbox.cluster)
+        } else if fits, let path {
             tiles = Tiles(of: data, in: sandbox.cluster, field: path.isEmpty ? nil : path)
         } else {
             tiles = nil
@@ -117,6 +132,14 @@ package struct ShardsScene: Scene {
     }
 
     package var extraParts: [String] { options.map(\.rawValue) + (tilesPart.map { [$0] } ?? []) }
+
+    /// Lets the router of a copy plan one execution.
+    private static func route(of query: QueriesSnapshot.Query, in sandbox: Sandbox) -> KeyAxis.Query? {
+        var cluster = sandbox.cluster
+        let explain: BSONDocument = ["explain": .document(query.example), "verbosity": .string("queryPlanner")]
+        _ = cluster.begin(explain, database: query.namespace.database, as: .shell)
+        return cluster.shardingSnapshot(of: query.namespace, arriving: [], since: sandbox.now).axis?.query
+    }
 
     private static func stalledShard(in data: ShardingSnapshot) -> Int? {
         guard data.moves.isEmpty, let segments = data.axis?.segments else { return nil }
@@ -186,6 +209,13 @@ package struct ShardsScene: Scene {
     }
 
     var isLoaded: Bool { load?.isRunning == true }
+
+    /// Whether queries pile up at a shard or, with blocks, inserts take all of its CPU.
+    func isOverloaded(shard index: Int) -> Bool {
+        guard let work else { return false }
+        let name = data.shards[index].name
+        return work.overloaded.contains(name) || tiles?.blockBytes != nil && work.cpu[name] ?? 0 >= 0.995
+    }
 
     /// The new documents of the shell's last insert, or else of the load's last batches, for each shard.
     var arrivals: [Int]? {

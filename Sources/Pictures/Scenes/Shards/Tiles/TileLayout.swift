@@ -12,9 +12,12 @@ struct TileLayout {
     private(set) var groups: [Rect]
     /// The cells of the key axis, one for each of `Tiles.values`. A long axis takes several lines.
     private(set) var cells: [Rect] = []
+    /// With blocks, the row below the shards for the balancer and for adding a shard.
+    private(set) var controls: Rect?
     private(set) var bounds: Rect
 
     private let layout: SceneLayout
+    private let track: Rect
     private let columns: Int
     /// The distance from one tile to the next.
     private let pitch: Point
@@ -32,17 +35,22 @@ struct TileLayout {
     var tileStyle: TextStyle { layout.pick(.bold, narrow: .small) }
 
     init(_ tiles: Tiles, shardCount: Int, layout: SceneLayout) {
-        let isSharded = !tiles.values.isEmpty
+        let isSharded = tiles.groups[0].segment != nil
         self.layout = layout
         bounds = layout.bounds
         groups = tiles.groups.map { _ in Rect(0, 0, 0, 0) }
         heading = isSharded ? layout.pick(21, narrow: 19) : Self.padding
-        let track = layout.pick(Rect(342, 0, 372, 0), narrow: Rect(20, 0, 326, 0))
+        track = layout.pick(Rect(342, 0, 372, 0), narrow: Rect(20, 0, 326, 0))
         let style: TextStyle = layout.pick(.bold, narrow: .small)
         let widest = tiles.groups.flatMap(\.tiles).map { style.width(of: $0.label) }.max() ?? 0
         let room = track.width - 2 * Self.padding + Self.gap
-        columns = min(max(Int(room / (widest + Self.gap + 3)), 4), 8)
-        pitch = Point(room / Double(columns), layout.pick(26, narrow: 22))
+        if tiles.blockBytes == nil {
+            columns = min(max(Int(room / (widest + Self.gap + 3)), 4), 8)
+            pitch = Point(room / Double(columns), layout.pick(26, narrow: 22))
+        } else {
+            pitch = Point(Self.blockPitch(of: tiles, in: track), layout.pick(25, narrow: 18))
+            columns = Int(room / pitch.x)
+        }
 
         let table = isSharded ? Self.routerHeading + routeHeight * Double(groups.count) + 3 : 0
         placeShards(shardCount, of: tiles, in: track, top: layout.pick(0, narrow: max(table, 46) + 10))
@@ -54,7 +62,20 @@ struct TileLayout {
             app = layout.pick(Rect(0, middle - 23, 122, 46), narrow: Rect(14, 0, 140, 46))
         }
         bounds.height = max(shards[shardCount - 1].maxY, router?.maxY ?? 0)
-        if isSharded { placeCells(tiles.values) }
+        if !tiles.values.isEmpty { placeCells(tiles.values) }
+        guard tiles.blockBytes != nil else { return }
+        let left = layout.pick(0.0, narrow: 14)
+        controls = Rect(left, bounds.height + 12, bounds.width - left, 40)
+        bounds.height += 52
+    }
+
+    /// Blocks get narrower so that each shard's fit on one line, which makes the shards comparable like bars.
+    private static func blockPitch(of tiles: Tiles, in track: Rect) -> Double {
+        let fitting = Dictionary(grouping: tiles.groups, by: \.shard).values.map { groups -> Double in
+            let room = track.width + padding - Double(groups.count) * (3 * padding - gap)
+            return room / Double(max(groups.reduce(0) { $0 + $1.blocks }, 1))
+        }
+        return min(max(fitting.min() ?? 0, 10), 22).rounded(.down)
     }
 
     private mutating func placeShards(_ count: Int, of tiles: Tiles, in track: Rect, top: Double) {
@@ -80,10 +101,11 @@ struct TileLayout {
         var next = Point(track.x, 0)
         var bottom = 0.0
         for (index, group) in tiles.groups.enumerated() where group.shard == shard {
-            let content = Double(min(group.tiles.count, columns)) * pitch.x - Self.gap
-            let width =
-                max(content, min(TextStyle.small.width(of: group.keys), 150) + Self.gripWidth) + 2 * Self.padding
-            let lines = max((group.tiles.count + columns - 1) / columns, 1)
+            let count = group.tiles.count + group.blocks
+            let content = Double(min(count, columns)) * pitch.x - Self.gap
+            let title = tiles.blockBytes == nil ? min(TextStyle.small.width(of: group.keys), 150) + Self.gripWidth : 6
+            let width = max(content, title) + 2 * Self.padding
+            let lines = max((count + columns - 1) / columns, 1)
             if next.x + width > track.maxX + 1 { next = Point(track.x, bottom + Self.padding) }
             groups[index] = Rect(next.x, next.y, width, heading + Double(lines) * pitch.y + Self.padding - Self.gap)
             next.x += width + Self.padding
@@ -115,6 +137,12 @@ struct TileLayout {
         Rect(
             groups[group].x + Self.padding + Double(index % columns) * pitch.x,
             groups[group].y + heading + Double(index / columns) * pitch.y, pitch.x - Self.gap, pitch.y - Self.gap)
+    }
+
+    /// Where the next block arrives on a shard.
+    func landing(on shard: Int, of tiles: Tiles) -> Point {
+        let last = tiles.groups.lastIndex { $0.shard == shard }.map { groups[$0].maxX }
+        return Point(min(last ?? track.x, track.maxX - pitch.x) + pitch.x / 2, shards[shard].centre.y + heading / 2)
     }
 
     /// A row of the router's table.

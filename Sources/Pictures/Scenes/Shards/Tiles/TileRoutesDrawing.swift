@@ -1,3 +1,4 @@
+import CloudPlatform
 import ShardCluster
 import Wording
 
@@ -29,7 +30,7 @@ struct TileRoutesDrawing {
             for (index, group) in tiles.groups.enumerated() where group.isLit == isLit {
                 let row = layout.route(index, in: router)
                 canvas.named(["router"] + tiles.names(isLit: isLit)) {
-                    canvas.group("route-" + (group.segment.map(ShardKeyText.id) ?? "")) {
+                    canvas.group("route-" + group.id) {
                         routes[index].append(canvas.groupID)
                         draw(group, in: row)
                     }
@@ -40,11 +41,18 @@ struct TileRoutesDrawing {
         return routes
     }
 
+    private var hasTraffic: Bool {
+        tiles.request == nil && (scene.work?.offered ?? 0 > 0 || tiles.blockBytes != nil && scene.isLoaded)
+    }
+
     private var activity: String {
         if tiles.request == .query, let axis = scene.data.axis, let query = axis.query {
             return canvas.pick("query: ", narrow: "") + QueryText(query: query, pattern: axis.pattern).filter
         }
         if let inserted = scene.data.axis?.inserted { return counted(inserted.reduce(0, +), "insert") }
+        if tiles.blockBytes != nil, scene.isLoaded, let seconds = scene.load?.lastBatchSeconds {
+            return Figure.decimal(seconds, places: 1) + " s per batch"
+        }
         guard let rate = scene.work?.offered, rate > 0 else { return "" }
         return Figure.whole(Int(rate.rounded())) + " queries/s"
     }
@@ -54,9 +62,7 @@ struct TileRoutesDrawing {
             .line(layout.app.bottom, box.top), narrow: .line(layout.app.left, Point(box.maxX, layout.app.centre.y)))
         canvas.group("router") {
             canvas.stroke(link, tiles.request == nil ? .rule : .accent, width: 2, key: "link")
-            if tiles.request == nil, scene.work?.offered ?? 0 > 0 {
-                canvas.flow(link, spacing: 12, size: 5, key: "dots")
-            }
+            if hasTraffic { canvas.flow(link, spacing: 12, size: 5, key: "dots") }
             canvas.rect(box, .outline, scene.data.hasRouter ? .rule : .failure, radius: 9, key: "box")
             canvas.text("Router", at: Point(box.x + 10, box.y + 15), .bold, maxWidth: 60, key: "title")
             canvas.text(
@@ -79,11 +85,10 @@ struct TileRoutesDrawing {
         let end = layout.shards[group.shard].left
         let lane: Path = canvas.pick(.lane(start, end), narrow: .bracket(start, end, x: 2))
         // In the narrow layout, the lanes to one shard lie on top of each other.
-        let isFirst = tiles.groups.firstIndex { $0.shard == group.shard && !$0.tiles.isEmpty } == index
-        let isLoaded =
-            tiles.request == nil && scene.work?.offered ?? 0 > 0 && canvas.pick(!group.tiles.isEmpty, narrow: isFirst)
-        let isJammed = isLoaded && scene.work?.overloaded.contains(scene.data.shards[group.shard].name) == true
-        canvas.group("lane-" + (group.segment.map(ShardKeyText.id) ?? "")) {
+        let isFirst = tiles.groups.firstIndex { $0.shard == group.shard && !$0.isEmpty } == index
+        let isLoaded = hasTraffic && canvas.pick(!group.isEmpty, narrow: isFirst)
+        let isJammed = isLoaded && scene.isOverloaded(shard: group.shard)
+        canvas.group("lane-" + group.id) {
             canvas.stroke(lane, group.isLit ? .accent : .rule, width: group.isLit ? 2.5 : 1.5, key: "line")
             if isLoaded {
                 canvas.flow(

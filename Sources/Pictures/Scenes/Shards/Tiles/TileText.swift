@@ -1,3 +1,4 @@
+import CloudPlatform
 import LabViews
 import ShardCluster
 import Wording
@@ -25,6 +26,9 @@ struct TileText {
         }
         let asked = (used.count == 1 ? "only " : "") + listed(used)
         let words = QueryText(query: query, pattern: axis.pattern)
+        if let name = scene.typicalQuery {
+            return "Every \"\(name)\" query asks \(asked)\(words.obstacle.map { ", because " + $0 } ?? "")."
+        }
         guard query.spans == nil else { return "Matches can only be in \(chunks), so the router asked \(asked)." }
         return
             "The query can match in any chunk\(words.obstacle.map { ", because " + $0 } ?? ""). The router asked \(listed(used))."
@@ -45,7 +49,31 @@ struct TileText {
             "The range \"\(range)\" includes \(value.label), so the zone \(zone.name) ties it to \(owners).")
     }
 
+    /// With blocks, what keeps the shards from sharing the work, or why the balancer has stopped.
+    var balance: String? {
+        guard tiles.blockBytes != nil else { return nil }
+        if let move = scene.data.moves.first {
+            guard scene.data.moves.count == 1 else {
+                return "\(scene.data.moves.count) chunks are being copied, which slows down the shards at both ends."
+            }
+            let (from, to) = (shards[move.from].name, shards[move.to].name)
+            return "A chunk is being copied from \(from) to \(to), which slows both down."
+        }
+        if scene.data.balancer == .working { return "The balancer has more chunks to move." }
+        if let empty = shards.first(where: { $0.chunks == 0 }) {
+            return "\(empty.name) has no chunks, so the router sends it nothing."
+        }
+        let overloaded = shards.indices.filter(scene.isOverloaded).map { shards[$0].name }
+        if !overloaded.isEmpty { return "\(listed(overloaded)) cannot keep up with the app's inserts." }
+        guard scene.data.balancer == .idle, let gap = scene.gap else { return nil }
+        return
+            "The balancer rests, because the fullest shard has only \(Figure.bytes(gap.bytes)) more than the emptiest."
+    }
+
     var distribution: String {
+        if tiles.blockBytes != nil {
+            return listed(shards.map { "\($0.name) holds \(Figure.bytes($0.bytes))" }) + "."
+        }
         let held = shards.filter { $0.documents > 0 }
         guard held.count > 1 else { return "\(held[0].name) holds all of \(scene.data.namespace?.text ?? "")." }
         let others = held.dropFirst().map { "\($0.name) holds \($0.documents)" }
@@ -60,10 +88,15 @@ struct TileText {
             "Documents" + (legend.map { " (\($0))" } ?? ""), columns: ["chunk", "shard", "documents"], rows: rows)
     }
 
-    private var legend: String? { tiles.request.map { $0 == .insert ? "* new" : "* matches the query" } }
+    private var legend: String? {
+        if let bytes = tiles.blockBytes { return "[] is " + Figure.bytes(bytes) }
+        return tiles.request.map { $0 == .insert ? "* new" : "* matches the query" }
+    }
 
     private func labels(of group: Tiles.Group) -> String {
-        group.tiles.isEmpty ? "empty" : group.tiles.map { "[\($0.label)\($0.isLit ? "*" : "")]" }.joined(separator: " ")
+        if group.isEmpty { return "empty" }
+        let documents = group.tiles.map { "[\($0.label)\($0.isLit ? "*" : "")]" }
+        return documents.joined(separator: " ") + String(repeating: "[]", count: group.blocks)
     }
 
     /// Explains the marks on tiles. It begins with a space, or is empty.
@@ -101,11 +134,20 @@ struct TileText {
             if !surface.isPlain { parts.append((0..<20).map { Double($0) + 0.5 <= 20 * cpu ? full : empty }.joined()) }
             parts.append(Figure.percent(cpu) + " CPU")
         }
-        if scene.work?.overloaded.contains(shard.name) == true { parts.append(surface.paint("overloaded", .red)) }
+        if scene.isOverloaded(shard: index) { parts.append(surface.paint("overloaded", .red)) }
         if !shard.hasPrimary || shard.isDraining { parts.append(shard.hasPrimary ? "draining" : "no primary") }
         if let zones = Self.zones(of: shard) { parts.append(zones) }
+        if let copying = copying(onShard: index) { parts.append(copying) }
         if tiles.request == .query, tiles.isLit(shard: index) { parts.append("asked") }
         return parts.joined(separator: "  ")
+    }
+
+    /// What a migration costs a shard at either end of it.
+    func copying(onShard index: Int) -> String? {
+        guard scene.isLoaded, scene.data.moves.contains(where: { $0.from == index || $0.to == index }) else {
+            return nil
+        }
+        return "copying: inserts take \(Figure.percent(ServiceModel.migrationSlowdown - 1)) longer"
     }
 
     static func zones(of shard: ShardingSnapshot.Holder) -> String? {

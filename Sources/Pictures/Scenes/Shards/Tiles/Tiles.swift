@@ -2,7 +2,7 @@ import BSON
 import LabViews
 import ShardCluster
 
-/// The documents of a small collection, in key order and grouped by chunk.
+/// The documents of a small collection, or equal blocks of a large one's data, in key order and grouped by chunk.
 struct Tiles: Equatable {
     struct Tile: Equatable {
         /// Stays the same when the document moves.
@@ -14,8 +14,9 @@ struct Tiles: Equatable {
         var mark: Ink? { label.hasPrefix("\u{2717} ") ? .failure : label.hasPrefix("? ") ? .warning : nil }
     }
 
-    /// A chunk, or all documents of an unsharded collection.
+    /// A chunk, or all documents of an unsharded collection. With blocks, the adjacent chunks of one shard.
     struct Group: Equatable {
+        /// With blocks, that of the first chunk.
         let segment: KeyAxis.Segment?
         let shard: Int
         /// "before Gus"
@@ -23,6 +24,14 @@ struct Tiles: Equatable {
         var tiles: [Tile] = []
         /// Whether the last request was routed through it.
         var isLit = false
+        var blocks = 0
+        /// The number of the migration that is moving a part of its blocks.
+        var move: UInt32?
+        /// Stays the same while the balancer takes blocks from it, or adds some.
+        var blocksID: String?
+
+        var id: String { blocksID ?? segment.map(ShardKeyText.id) ?? "" }
+        var isEmpty: Bool { tiles.isEmpty && blocks == 0 }
     }
 
     /// A value of the shard key that at least one document has.
@@ -45,10 +54,13 @@ struct Tiles: Equatable {
     private(set) var groups: [Group]
     private(set) var values: [Value] = []
     let request: DocumentsSnapshot.Request?
+    /// The data that one block stands for; nil if the tiles are documents.
+    private(set) var blockBytes: Int64?
 
     private static let maxDocuments = 48
     private static let maxChunks = 16
-    static let maxShards = 4
+    private static let maxBlocksPerShard: Int64 = 26
+    static let maxShards = 5
 
     /// Nil if there is nothing to draw, or too much.
     ///
@@ -82,6 +94,32 @@ struct Tiles: Equatable {
         }
         for (index, value) in values.enumerated() {
             values[index].zone = data.axis?.zones.first { $0.range.contains(value.bound.key) }
+        }
+    }
+
+    /// A block is the chunk size, which is what one migration carries, or a multiple if there would be too many.
+    init?(blocksOf data: ShardingSnapshot, in cluster: Cluster) {
+        guard let axis = data.axis, !axis.isSample,
+            let entry = data.namespace.flatMap({ cluster.catalog.collections[$0] })
+        else { return nil }
+        var size = cluster.catalog.rangeSizeBytes(entry)
+        while data.shards.contains(where: { $0.bytes > Self.maxBlocksPerShard * size }) { size *= 2 }
+        var runs: [[KeyAxis.Segment]] = []
+        for segment in axis.segments {
+            if runs.last?.last?.shard != segment.shard { runs.append([]) }
+            runs[runs.count - 1].append(segment)
+        }
+        guard (1...Self.maxChunks).contains(runs.count) else { return nil }
+        request = nil
+        blockBytes = size
+        groups = runs.enumerated().map { index, run in
+            let keys = KeyLabels(pattern: axis.pattern).words(from: run[0].range.min, to: run[run.count - 1].range.max)
+            let bytes = run.reduce(0) { $0 + $1.bytes }
+            return Group(
+                segment: run[0], shard: run[0].shard,
+                keys: TerminalText.cleanLine(keys),
+                blocks: bytes == 0 ? 0 : max(Int((bytes + size / 2) / size), 1), move: run.compactMap(\.move).first,
+                blocksID: "run-\(run[0].shard)-\(runs[index...].count { $0[0].shard == run[0].shard })")
         }
     }
 

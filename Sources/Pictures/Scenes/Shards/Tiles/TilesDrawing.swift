@@ -20,7 +20,7 @@ struct TilesDrawing {
         let routes = TileRoutesDrawing(scene: scene, tiles: tiles, layout: layout, canvas: canvas).draw()
         canvas.named(["shards"]) {
             for index in scene.data.shards.indices {
-                canvas.named(tiles.names(isLit: tiles.isLit(shard: index))) { drawShard(index) }
+                canvas.named(["answer"] + tiles.names(isLit: tiles.isLit(shard: index))) { drawShard(index) }
             }
             for (name, box) in zip(scene.planned, layout.shards.suffix(scene.planned.count)) {
                 canvas.part(name, label: "\(name), not added yet", commands: scene.commands(toAdd: name)) {
@@ -29,19 +29,21 @@ struct TilesDrawing {
             }
             for (index, group) in tiles.groups.enumerated() {
                 canvas.named([scene.data.shards[group.shard].name, "tiles"] + tiles.names(isLit: group.isLit)) {
-                    drawGroup(index, route: routes[index])
+                    if tiles.blockBytes == nil { drawGroup(index, route: routes[index]) } else { drawBlocks(index) }
                 }
             }
         }
         canvas.named(["keys"], TileAxisDrawing(scene: scene, tiles: tiles, layout: layout, canvas: canvas).draw)
+        TileControlsDrawing(scene: scene, tiles: tiles, layout: layout, canvas: canvas).draw()
+        TileWorkDrawing(scene: scene, tiles: tiles, layout: layout, canvas: canvas).draw()
     }
 
     private func drawShard(_ index: Int) {
         let (shard, box) = (scene.data.shards[index], layout.shards[index])
-        let isOverloaded = scene.work?.overloaded.contains(shard.name) == true
+        let isOverloaded = scene.isOverloaded(shard: index)
         let commands = scene.zoneCommands(forShard: shard.name)
         canvas.part(shard.name, label: shard.name, ink: scene.ink(ofShard: index), commands: commands) {
-            if tiles.isLit(shard: index), shard.hasPrimary {
+            if tiles.isLit(shard: index), shard.hasPrimary, scene.typicalQuery == nil || !isOverloaded {
                 canvas.rect(box, .tinted, .accent, radius: 9, key: "box")
             } else {
                 canvas.frame(box, !shard.hasPrimary ? .down : isOverloaded ? .overloaded : .normal)
@@ -74,12 +76,15 @@ struct TilesDrawing {
             isOverloaded ? .failure : isStrained ? .warning : cpu < 0.005 ? .dim : limit == nil ? .text : .good
         let isLarge = layout.shards.allSatisfy { $0.height >= 90 } && !canvas.isNarrow
         let meter = canvas.pick(
-            Rect(name.x, name.y + (isLarge ? 56 : 30), 78, 7), narrow: Rect(box.maxX - 140, name.y - 3.5, 124, 7))
+            Rect(name.x, name.y + (isLarge ? 56 : 32), 78, 7), narrow: Rect(box.maxX - 140, name.y - 3.5, 124, 7))
         canvas.group("cpu") {
-            let place = canvas.pick(name.moved(0, isLarge ? 23.5 : 17), narrow: name.moved(98, 0))
-            let figure = Figure.percent(cpu) + (isLarge ? "" : " CPU")
-            canvas.text(figure, at: place, isLarge ? .big : .bold, ink, maxWidth: 92, key: "figure")
-            if isLarge { canvas.text("CPU", at: name.moved(0, 46), .small, maxWidth: 40) }
+            let place = canvas.pick(name.moved(0, isLarge ? 23.5 : 19), narrow: name.moved(98, 0))
+            let style: TextStyle = canvas.pick(isLarge ? .big : .medium, narrow: .bold)
+            let text = Figure.percent(cpu) + canvas.pick("", narrow: " CPU")
+            let figure = canvas.text(text, at: place, style, ink, maxWidth: 92, key: "figure")
+            if !canvas.isNarrow {
+                canvas.text("CPU", at: isLarge ? name.moved(0, 46) : figure.right.moved(3, 2), .small, maxWidth: 40)
+            }
             canvas.rect(meter, .solid, .rule, radius: 3.5, key: "track")
             canvas.rect(Rect(meter.x, meter.y, meter.width * cpu, meter.height), .solid, ink, radius: 3.5, key: "bar")
             guard let limit, (0...1).contains(limit) else { return }
@@ -113,6 +118,34 @@ struct TilesDrawing {
                     drawGrip(at: Point(box.maxX - 19, box.y + 10.5))
                 }
                 drawTiles(ofGroup: index, route: route)
+            }
+        }
+    }
+
+    /// The block that is being copied is only an outline.
+    private func drawBlocks(_ index: Int) {
+        let (group, box) = (tiles.groups[index], layout.groups[index])
+        guard let segment = group.segment else { return }
+        let ink = scene.ink(ofShard: group.shard)
+        let name = "Chunk " + group.keys
+        let label = "\(name) on \(scene.data.shards[group.shard].name), \(counted(group.blocks, "tile"))"
+        let moves = scene.moves(of: segment)
+        canvas.named(["chunks"]) {
+            canvas.part(group.id, name: name, label: label, commands: scene.commands(for: segment), drops: moves) {
+                canvas.rect(box, .outline, ink, radius: 7, key: "r")
+                let width = TextStyle.small.width(of: group.keys)
+                if width + 10 <= box.width {
+                    canvas.text(group.keys, at: Point(box.x + 7, box.y + 10.5), .small, maxWidth: width, key: "t")
+                }
+                if canvas.options.isInteractive, moves.values.contains(where: canvas.options.offers),
+                    width + 30 <= box.width
+                {
+                    drawGrip(at: Point(box.maxX - 19, box.y + 10.5))
+                }
+                for block in 0..<group.blocks {
+                    let isMoving = block == 0 && group.move != nil
+                    canvas.rect(layout.tile(block, ofGroup: index), isMoving ? .dashed : .solid, ink, key: "b\(block)")
+                }
             }
         }
     }
