@@ -80,10 +80,10 @@ extension TrafficWorld {
 
     /// An attempt goes to the client's balancer.
     mutating func send(_ request: Int32, of c: Int) {
+        if isTracing { traceSpan(.network, of: request) }
         sent &+= 1
         clients[c].log.countAttempt()
         requests[request].sentAt = now
-        if isTracing { traceSpan(.network, of: request) }
         if !requests[request].isDetached { clients[c].link(request, in: &requests) }
         if clients[c].timerAt == nil { scheduleDeadline(c) }
         let balancer = balancer(for: c)

@@ -4,11 +4,11 @@ import SimKernel
 extension TrafficWorld {
     /// Gives a request to a free worker, queues it, or rejects it.
     mutating func admit(_ request: Int32, to s: Int) {
+        if isTracing { traceArrival(of: request, at: s) }
         requests[request].server = Int32(s)
         let (kind, path) = (requests[request].kind, Int(requests[request].path))
         servers[s].countArrival(of: kind, at: now)
         if kind == .call { services[Int(servers[s].service)].tallies[path].arrived &+= 1 }
-        if isTracing { traceArrival(of: request, at: s) }
         guard servers[s].isRunning else { return reject(request, from: s, .refused) }
         requests[request].enqueued = now
         if servers[s].busy < servers[s].workers {
@@ -53,11 +53,11 @@ extension TrafficWorld {
 
     @inline(__always)
     private mutating func work(on request: Int32, at s: Int, of service: Int) {
+        if isTracing { traceSpan(.work, of: request) }
         let fails =
             servers[s].failureShare > 0 && requests[request].kind != .check
             && services[service].generator.unit() < servers[s].failureShare
         update(&requests[request]) { ($0.state, $0.outcome) = (.inService, fails ? .serverError : .ok) }
-        if isTracing { traceSpan(.work, of: request) }
         let time: Micros =
             switch requests[request].kind {
             case _ where fails: Self.checkTime

@@ -7,7 +7,7 @@ extension TrafficWorld {
     private static let minStall: Micros = .seconds(3 as Int64)
 
     @inline(__always)
-    var isTracing: Bool { requestTrace != nil }
+    var isTracing: Bool { _slowPath(requestTrace != nil) }
 
     /// The timeouts that clients, calls and services have now, except for those of stress tests and the default.
     package var timeoutSettings: Set<TracedLimit.Setting> {
