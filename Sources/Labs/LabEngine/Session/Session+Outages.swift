@@ -19,6 +19,6 @@ extension Session {
         }
         guard !isOwn, case let causes = state.sandbox.outageCauses, !causes.isEmpty else { return }
         let added = Set(causes.map(\.id)).subtracting(before.sandbox.outageCauses.map(\.id))
-        state.historyBox.value.shownRiskCauses.formUnion(added)
+        state.historyBox.value.labRiskCauses.formUnion(added)
     }
 }

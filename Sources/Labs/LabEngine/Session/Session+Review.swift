@@ -30,7 +30,7 @@ extension Session {
 
     private func risks(among wanted: [RiskKind]) -> [ReviewedRisk] {
         let accepted = plan.lab.steps.first { $0.line == step.line }?.acceptedRisks ?? [:]
-        let labCauses = state.historyBox.value.shownRiskCauses.union(stepStart.sandbox.riskCauses.map(\.id))
+        let labCauses = state.historyBox.value.labRiskCauses
         let causes = state.sandbox.riskCauses.filter { cause in
             guard wanted.contains(cause.id.kind) else { return false }
             if accepted[cause.id.kind] != nil || cause.id.kind == .weakWriteConcern && hasOwnWeakWrite { return true }
@@ -71,7 +71,7 @@ extension Session {
     mutating func noteForReview(_ spelling: CommandSpelling, since before: SessionState, mayHaveWritten: Bool) {
         if step.commands.contains(where: { $0.blanks.isEmpty && spelling.matches($0) }) {
             let added = Set(state.sandbox.riskCauses.map(\.id)).subtracting(before.sandbox.riskCauses.map(\.id))
-            state.historyBox.value.shownRiskCauses.formUnion(added)
+            state.historyBox.value.labRiskCauses.formUnion(added)
         } else if mayHaveWritten, state.historyBox.value.lastOwnChange == nil || !wroteOnlyDocuments(since: before) {
             state.historyBox.value.lastOwnChange = before.now
         }

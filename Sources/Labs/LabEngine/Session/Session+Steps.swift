@@ -20,6 +20,7 @@ extension Session {
         undoHistory = UndoHistory()
         stepStart = state
         writeCompleteFiles()
+        state.historyBox.value.labRiskCauses = Set(state.sandbox.riskCauses.map(\.id))
         state.evaluateInvariants(stepStart: stepStart)
         stepStart = state
         records[index].alert = step.alert.map { evaluator.filled($0.markdown).markdown }

@@ -54,7 +54,6 @@ extension SessionState {
         written = []
         ranLines = []
         hasOwnWrites = false
-        historyBox.value.shownRiskCauses = []
         historyBox.value.labWeakWrites = 0
         historyBox.value.lastOwnChange = nil
         historyBox.value.isLastChangeOwn = false

@@ -59,8 +59,8 @@ package struct SessionState: Sendable {
         var actions: [LearnerAction] = []
         /// Whether a command that the step does not show may have changed the sandbox.
         var hasOwnWrites = false
-        /// What the step's shown commands brought in, which its review leaves out.
-        var shownRiskCauses: Set<RiskCause.ID> = []
+        /// What the step began with, and what its shown commands brought in. Its review leaves these out.
+        var labRiskCauses: Set<RiskCause.ID> = []
         /// How many writes with a weak concern the lab's own commands have made in this step.
         var labWeakWrites: Int = 0
         /// When the step's last command began that the learner chose, and that may have changed the sandbox.

@@ -100,14 +100,15 @@ extension ReplicaSet {
     fileprivate func essentialHost(among running: [Member]) -> Substring? {
         let majority = configuration.majority
         let copies = min(majority, members.count { $0.votes > 0 && $0.isDataBearing })
-        return running.map(\.hostName).first { host in
-            let voters = running.filter { $0.votes > 0 && $0.hostName != host }
-            return voters.count < majority || voters.count(where: \.isDataBearing) < copies
-                || !voters.contains { $0.isDataBearing && $0.priority > 0 }
+        let hosts = running.map(\.hostName)
+        return hosts.first { host in
+            let voters = running.indices.filter { running[$0].votes > 0 && !hosts[$0].utf8.elementsEqual(host.utf8) }
+            return voters.count < majority || voters.count { running[$0].isDataBearing } < copies
+                || !voters.contains { running[$0].isDataBearing && running[$0].priority > 0 }
         }
     }
 }
 
 extension Member {
-    fileprivate var hostName: Substring { host.prefix { $0 != ":" } }
+    fileprivate var hostName: Substring { Substring(host.utf8.prefix { $0 != UInt8(ascii: ":") }) }
 }
