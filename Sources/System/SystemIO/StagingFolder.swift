@@ -29,4 +29,9 @@ package enum StagingFolder {
         // In a container, every run can have the same process id.
         return process == getpid() || kill(process, 0) != 0 && errno == ESRCH
     }
+
+    /// Whether a folder with these entries is empty or a fresh checkout, which is a common place to publish from.
+    package static func isUnused(_ names: [String]) -> Bool {
+        names.allSatisfy { $0.hasPrefix(".") || ["CNAME", "LICENSE", "README.md"].contains($0) }
+    }
 }

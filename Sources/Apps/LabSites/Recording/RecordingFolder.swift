@@ -17,8 +17,7 @@ package struct RecordingFolder {
         guard let names = try? FileManager.default.contentsOfDirectory(atPath: path) else {
             throw Self.refusal("Cannot read the folder \(path)")
         }
-        // Hidden files, such as .git, are ignored: a fresh checkout is a common place to publish from.
-        guard names.allSatisfy({ $0.hasPrefix(".") }) || hasRecording else {
+        guard StagingFolder.isUnused(names) || hasRecording else {
             throw Self.refusal("\(path) is not empty and was not written by shardlab export --playable")
         }
     }

@@ -10,8 +10,7 @@ package struct HandoutFolder {
         self.path = path
         guard FileFacts(path, isLink: true) != nil else { return }
         guard FileFacts(path)?.kind == .folder else { throw Self.refusal("\(path) is not a folder") }
-        // Hidden files, such as .git, are ignored: a fresh checkout is a common place to publish from.
-        guard try names().allSatisfy({ $0.hasPrefix(".") }) || isExported(Handout.firstPage) else {
+        guard try StagingFolder.isUnused(names()) || isExported(Handout.firstPage) else {
             throw Self.refusal("\(path) is not empty and was not written by shardlab export")
         }
     }
