@@ -43,12 +43,24 @@ extension CommandLineTests {
             #expect(zip(draws[0], draws[2]).allSatisfy { $0 == "fan" || $0 == $1 })
         }
 
+        @Test func theNextCaseIsTheOneSeenLeast() throws {
+            let lab = try Self.lab(["disk", "link", "fan"])
+            let session = try Session(lab, identity: SessionIdentity(lab: Self.id, learner: "A"))
+            let others = lab.cases.map(\.id).filter { $0 != session.plan.labCase?.id }
+            for (seen, unseen) in zip(others, others.reversed()) {
+                let seed = try #require(session.seedOfNextCase(opened: [seen: 2, unseen: 1]))
+                #expect(lab.drawnCase(seed: seed)?.id == unseen)
+                #expect(seed != session.seedOfNextCase(opened: [seen: 2]))
+            }
+        }
+
         @Test func theEndOffersPracticeInAnotherCase() throws {
             #expect(try !run().contains("Broken"))
             let end: String = try run(input: Self.finishing)
-            for text in ["Broken explanation of disk.", "Your case: Broken disk", "--case link: Broken link"] {
+            for text in ["Broken explanation of disk.", "Your case: Broken disk", "Next case (not graded)"] {
                 #expect(end.contains(text), "\(text)")
             }
+            #expect(!end.contains("Broken link"))
             let seed = String(try #require(end.firstMatch(of: /--seed (\d+)/)).1)
             #expect(try run("--seed", seed).contains("link'"))
             #expect(try run("--case", "link", input: ":hint\n").contains("Broken hint of link."))

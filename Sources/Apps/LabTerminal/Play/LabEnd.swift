@@ -53,21 +53,18 @@ struct LabEnd {
         }
     }
 
-    /// Names the learner's case, and offers the others for practice.
+    /// Names the learner's case, and offers another for practice.
     private func cases(on surface: Surface) -> [String] {
         guard let own = session.plan.labCase else { return [] }
         guard allowsSolutions else {
             return surface.sentence("You can practise the other cases of this lab once its solutions are released.")
         }
         var practice: RunCall = call
-        (practice.seed, practice.step) = (session.seedOfAnotherCase, nil)
-        let prose = ProseView(session, surface: surface)
-        let others: [String] = session.plan.lab.cases.filter { $0.id != own.id }.flatMap {
-            prose.wrapped($0.title, first: "  --case \($0.id): ", rest: "    ")
-        }
-        return prose.wrapped(own.title, first: "Your case: ", rest: "  ")
-            + surface.invitation(lead: "Practise another case (not graded):", practice.text)
-            + surface.sentence("To choose it, replace --seed and its number with:") + others
+        practice.seed = session.seedOfNextCase()
+        practice.mode = session.modeOfNextCase
+        practice.step = nil
+        return ProseView(session, surface: surface).wrapped(own.title, first: "Your case: ", rest: "  ")
+            + surface.invitation(lead: "Next case (not graded):", practice.text)
     }
 
     /// The lab that follows in the course; after its last one, the first new lab of the next course.

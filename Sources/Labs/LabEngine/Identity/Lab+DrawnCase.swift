@@ -33,11 +33,21 @@ extension Lab {
 }
 
 extension Session {
-    /// A practice seed for the case after this one, so that a learner who continues meets every case.
-    package var seedOfAnotherCase: UInt64? {
-        let cases: [LabCase] = plan.lab.cases
-        guard let index = cases.firstIndex(where: { $0.id == plan.labCase?.id }) else { return nil }
-        return plan.lab.practiceSeed(for: cases[(index + 1) % cases.count].id, origin: identity.seed)
+    /// A practice seed for the other case that was opened least often. Of several, it takes the next in the lab's order.
+    ///
+    /// - Parameter opened: How often the learner has opened each case, by its id.
+    package func seedOfNextCase(opened: [String: Int] = [:]) -> UInt64? {
+        let ids = plan.lab.cases.map(\.id)
+        guard let own = ids.firstIndex(where: { $0 == plan.labCase?.id }),
+            let next = (ids[(own + 1)...] + ids[..<own]).min(by: { opened[$0] ?? 0 < opened[$1] ?? 0 })
+        else { return nil }
+        // With the same origin, the learner would resume their last attempt at that case.
+        return plan.lab.practiceSeed(for: next, origin: identity.seed &+ UInt64(opened[next] ?? 0))
+    }
+
+    /// The next case has no guidance, if the lab has such a mode.
+    package var modeOfNextCase: Mode {
+        plan.mode == .lab && plan.lab.modes.contains(.challenge) ? .challenge : plan.mode
     }
 
     /// The title of the case that is played. Learners see it only at the end, and only if they may see solutions.

@@ -76,7 +76,8 @@ struct CaseAttemptTests {
             #expect(practice.body.contains("Broken hint of disk."))
             #expect(try await !body("/finish?seed=\(seed)").contains("Your case"))
         }
-        #expect(try headers(of: user).filter(\.practice).map(\.labCase) == ["disk", "disk"])
+        #expect(try headers(of: user).filter(\.practice).map(\.labCase) == ["disk"])
+        #expect(!finish.body.contains("Broken disk"))
         #expect(try await body("/finish").contains("<b>4</b> of 8 points"))
     }
 

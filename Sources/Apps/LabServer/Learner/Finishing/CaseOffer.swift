@@ -6,12 +6,16 @@ import LabMarkup
 import LabViews
 import Storage
 
-/// Names the case of a finished lab, and offers its cases for practice.
+/// Names the case of a finished lab, and offers another for practice.
 struct CaseOffer {
     let session: Session
     let address: LabAddress
     let access: LabAccess
     let prose: ProseMarkup
+    /// How often the visitor has opened each case, by its id.
+    let opened: [String: Int]
+    /// Only staff and authors see the names of the other cases.
+    let listsCases: Bool
 
     /// Nil in a lab without cases, in a graded attempt that is not finished, and in a puzzle, whose cases' titles would
     /// give their answers away.
@@ -28,7 +32,7 @@ struct CaseOffer {
             <section id="cases" class="panel card">
               <div>
                 <p class="kicker">\(session.isFinished ? "Your case" : "Practice")</p>
-                <h2>\(session.isFinished ? prose.inline(own.title) : "Find the cause, or choose a case")</h2>
+                <h2>\(session.isFinished ? prose.inline(own.title) : "Find the cause, or skip this case")</h2>
                 <p class="dim">This lab has \(session.plan.lab.cases.count) cases with the same symptom. Practice is not graded,
                 and does not replace a graded attempt.</p>
               </div>
@@ -42,22 +46,31 @@ struct CaseOffer {
         var target: LabAddress = address
         (target.seed, target.scene, target.tab) = (nil, nil, nil)
         target.start = address.start.map { _ in PracticeStart(step: 1) }
+        let mode = session.modeOfNextCase
+        if access.refusal(toOpen: mode, isPractice: true, now: WallTime.now()) == nil { target.mode = mode }
         let fields: [Markup] = target.query.map { Markup.hidden($0, $1) }
+        let seed = session.seedOfNextCase(opened: opened)
+        return """
+            <form action="\(url: LabAddress(lab: address.lab).path())">
+              \(fields)
+              \(listsCases ? choices(after: own, leastSeen: seed) : Markup.hidden("seed", String(seed ?? 0)))
+              <button>Next case</button>
+            </form>
+            """
+    }
+
+    private func choices(after own: LabCase, leastSeen: UInt64?) -> Markup {
         let lab: Lab = session.plan.lab
         // Leaving out the case of an unfinished attempt would reveal it.
         let named: [Markup] = lab.cases.filter { $0.id != own.id || !session.isFinished }.map {
             option(prose.inline($0.title), seed: lab.practiceSeed(for: $0.id, origin: ~session.identity.seed))
         }
         return """
-            <form action="\(url: LabAddress(lab: address.lab).path())">
-              \(fields)
-              <fieldset>
-                <legend>Next case</legend>
-                \(option("Surprise me", seed: session.seedOfAnotherCase, isChosen: true))
-                \(named)
-              </fieldset>
-              <button>\(address.mode.counts ? "Practise" : "Watch") another case</button>
-            </form>
+            <fieldset>
+              <legend>Only staff can choose</legend>
+              \(option("The one that I have seen least", seed: leastSeen, isChosen: true))
+              \(named)
+            </fieldset>
             """
     }
 

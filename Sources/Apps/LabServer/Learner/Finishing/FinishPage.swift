@@ -23,6 +23,8 @@ struct FinishPage {
     let images: PageImages
     var grade: LabGrade?
     var sceneLayout: SceneLayout = .wide
+    /// How often the visitor has opened each case, by its id.
+    var openedCases: [String: Int] = [:]
 
     private var session: Session { live.session }
     private var plan: LabPlan { live.session.plan }
@@ -51,6 +53,13 @@ struct FinishPage {
         return prose
     }
 
+    private var caseOffer: CaseOffer {
+        let isStaff = !visitor.isOwner && (enrolment.map { $0.role > .learner } ?? visitor.person.isAdministrator)
+        return CaseOffer(
+            session: session, address: address, access: visitor.access, prose: prose, opened: openedCases,
+            listsCases: isStaff || overview == nil)
+    }
+
     func markup() -> String {
         let title = plan.replaced(plan.lab.title)
         let section = overview?.section(of: address.lab, course: address.course)
@@ -60,7 +69,7 @@ struct FinishPage {
             """
             \(summary(title, in: section))
             \(gradePanel)\(session.isFinished ? puzzles : nil)
-            \(CaseOffer(session: session, address: address, access: visitor.access, prose: prose).panel)
+            \(caseOffer.panel)
             \(files)\(showsRules ? rules(in: section) : nil)
             \(if: showsRules && overview != nil && plan.lab.tags.contains("sharding"), KeysPage.invitation(for: visitor))
             <div class="panels">\(scene)\(steps)</div>

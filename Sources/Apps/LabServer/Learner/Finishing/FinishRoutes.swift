@@ -1,4 +1,6 @@
 import Hummingbird
+import LabEngine
+import LabFormat
 import LabHosting
 import Storage
 
@@ -26,10 +28,12 @@ struct FinishRoutes: Sendable {
         let page = try await host.render(for: visitor.person.learner) { () throws -> String in
             let overview = try labs.map { try CatalogueOverview($0.including(context.packs), visitor: visitor) }
             let images = PageImages(ofLab: address.lab, in: address.classID, from: images, packs: context.packs)
+            let lab = live.session.plan.lab
+            let opened = lab.hidesCases ? try labs?.store.openedCases(of: lab, by: visitor.person.learner) : nil
             return FinishPage(
                 live: live, address: address, visitor: visitor, overview: overview, images: images,
                 grade: try labs?.grade(of: visitor, lab: address.lab, quotesAnswers: true),
-                sceneLayout: request.sceneLayout
+                sceneLayout: request.sceneLayout, openedCases: opened ?? [:]
             ).markup()
         }
         return .page(page)
