@@ -66,6 +66,7 @@ extension LabDigest {
         case .shell(let block):
             digest.add("shell", CodeText.significant(block.fragment.filled))
             for blank in block.fragment.blanks { digest.add("blank", texts(blank)) }
+            if block.isGuide { digest.add("shell guide") }
         case .given(let block):
             digest.add("given", block.script?.file.hash ?? CodeText.significant(block.fragment.filled))
         case .fill(let block):
@@ -81,6 +82,7 @@ extension LabDigest {
             digest.add("check \(block.kind)", String(block.points), CodeText.significant(block.source.text))
         case .goal(let block):
             digest.add("goal", String(block.points), CodeText.significant(block.value.text), block.better.rawValue)
+            if let par = block.par { digest.add("par", "\(par)") }
         case .quiz(let block): add(block, to: &digest)
         case .written(let block): digest.add("written", String(block.points))
         // The journal has the commands of a form, so it does not decide any points.
@@ -134,7 +136,7 @@ extension LabDigest {
     static func addProse(_ nodes: [LabNode], to digest: inout DigestBuilder) {
         for node in nodes {
             switch node {
-            case .prose(let prose): digest.add("prose", prose.markdown)
+            case .prose(let prose): digest.add(prose.isGuide ? "guide" : "prose", prose.markdown)
             case .code(let code): digest.add("code", code.language, code.text)
             case .view(let view): digest.add("view", [view.title] + view.settings.flatMap { [$0.key, $0.value] })
             case .check(let check): digest.add("check", check.title, check.source.text)

@@ -42,6 +42,7 @@ package struct GoalPlan: Sendable, Hashable {
     package let points: Int
     package let value: String
     package let better: GoalBlock.Better
+    let par: Double?
     let unit: String
 }
 

@@ -58,6 +58,7 @@ struct StepPlanner {
         nodes.reserveCapacity(step.nodes.count)
         for node in step.nodes {
             if case .view(let block) = node, dashboard?.blocks.contains(block) == true { continue }
+            if !mode.isGuided, node.isGuide { continue }
             nodes.append(try planned(node))
         }
         let solutions = try solutions()
@@ -97,7 +98,7 @@ struct StepPlanner {
 
     /// The methods that `help: words` lists. Empty in challenge and expert mode, where the learner must find them.
     private func shownWords(of solution: Route?) -> [MethodHelp] {
-        guard step.help == .words, mode == .lab || mode == .demo else { return [] }
+        guard step.help == .words, mode.isGuided else { return [] }
         let answers = step.exercises.compactMap(\.answers.first).map { words.shell($0.fragment.filled) }
         return MethodHelp.words(in: ([solution?.text ?? ""] + answers).joined(separator: "\n"))
     }
@@ -121,7 +122,7 @@ struct StepPlanner {
             .goal(
                 GoalPlan(
                     title: words.text(block.title), points: block.points, value: words.shell(block.value.text),
-                    better: block.better, unit: block.unit))
+                    better: block.better, par: block.par, unit: block.unit))
         }
     }
 
@@ -227,6 +228,16 @@ struct StepPlanner {
         return OpenBlank(
             number: blanks, place: place, kind: blank.kind,
             answer: isCode ? words.shell(blank.answer) : words.file(blank.answer), hint: words.text(blank.hint))
+    }
+}
+
+extension LabNode {
+    fileprivate var isGuide: Bool {
+        switch self {
+        case .prose(let prose): prose.isGuide
+        case .shell(let block): block.isGuide
+        default: false
+        }
     }
 }
 

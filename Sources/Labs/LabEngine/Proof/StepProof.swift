@@ -29,7 +29,16 @@ struct StepProof {
             route.map { $0.isOwn ? "the step's own commands" : $0.name.isEmpty ? "unnamed" : $0.name } ?? "the answers"
         let line = failure?.line ?? route?.line ?? step.line
         let text = isForAuthor ? failure.map { adding(skippedCommandsOf: route, to: $0.text) } : failure?.text
-        return (result(.solution, name, line: line, failure: text), end)
+        return (result(.solution, name, line: line, failure: text ?? missedPar(in: end)), end)
+    }
+
+    /// A solution must meet each goal that states its own par.
+    private func missedPar(in end: Session) -> String? {
+        for (index, goal) in step.goals.enumerated() where goal.par != nil {
+            let verdict = end.verdict(goal: index, stepHolds: true)
+            if !verdict.holds { return "It misses the goal \"\(goal.title)\" (\(TaskFailure(verdict.reasons).text))." }
+        }
+        return nil
     }
 
     /// Plays moves that should solve the step, and reports why and where they fail. `commands` are the commands among
@@ -108,7 +117,9 @@ struct StepProof {
         session.forgetScenarioChanges()
         let allVerdicts = session.verdictsOfCheck()
         let verdicts = allVerdicts.filter { !$0.holds && $0.nameInWrongAnswer != nil }
-        let failing = verdicts.compactMap(\.nameInWrongAnswer)
+        // A goal is missed whenever a check fails, so only the named ones count.
+        let goals = allVerdicts.filter { $0.part == .goal && !$0.holds }.map(\.title).filter(route.fails.contains)
+        let failing = verdicts.compactMap(\.nameInWrongAnswer) + goals
         var failure: String?
         if Set(failing) != Set(route.fails) {
             failure =

@@ -30,7 +30,7 @@ struct TryOutcome {
             return quantity.isMinimum ? -value : value
         }
         for goal in start.step.goals {
-            let value: Double? = session.state.number(goal.value, stepStart: session.stepStart)
+            let value: Double? = session.value(of: goal)
             costs.append(goal.better == .lower ? value : value.map { -$0 })
         }
         if waitsLonger { flipping = flips(after: session) }

@@ -1,3 +1,4 @@
+import BSON
 import LabFormat
 
 extension Session {
@@ -10,7 +11,7 @@ extension Session {
                 .goal, goal.title, .fails, points: 0, of: goal.points,
                 reasons: [Reason(assertion: goal.value, notes: ["the lab defines no target for this goal"])])
         }
-        guard let value = state.number(goal.value, stepStart: stepStart) else {
+        guard let value = value(of: goal) else {
             return Verdict(
                 .goal, goal.title, .fails, points: 0, of: goal.points,
                 reasons: [Reason(assertion: goal.value, notes: ["no data yet"])])
@@ -25,6 +26,14 @@ extension Session {
         return Verdict(
             .goal, goal.title, reached ? .holds : .fails, points: stepHolds ? earned : 0, of: goal.points,
             reasons: reached ? [] : [Self.shortfall(goal, value: value, par: par)])
+    }
+
+    /// Nil unless it is a finite number.
+    func value(of goal: GoalPlan) -> Double? {
+        var evaluator = state.evaluator(stepStart)
+        evaluator.provide(ViewBlock.actionsName, as: .array(actions.map(\.value)))
+        guard let number = evaluator.value(goal.value)?.double, number.isFinite else { return nil }
+        return number
     }
 
     private static func shortfall(_ goal: GoalPlan, value: Double, par: Double) -> Reason {
@@ -42,9 +51,10 @@ extension Session {
         return Int(exactly: rounded).map { "\($0)" } ?? "\(rounded)"
     }
 
-    /// The best value that a solution reaches at each goal, each played from the start of the step.
+    /// Each goal's own par, or else the best value that a solution reaches when it is played from the step's start.
     func pars() -> [Double?] {
-        var best: [Double?] = step.goals.map { _ in nil }
+        var best: [Double?] = step.goals.map(\.par)
+        guard best.contains(nil) else { return best }
         let ends = step.solutions.map { route in
             var trial = self
             _ = trial.play(route)
@@ -53,8 +63,8 @@ extension Session {
         // Starting from the learner's state, a solution may fail and reach a value that no passing solution can.
         let passing = rules.parNeedsPassing ? ends.filter(\.holdsAllChecks) : []
         for trial in passing.isEmpty ? ends : passing {
-            for (index, goal) in step.goals.enumerated() {
-                guard let value = trial.state.number(goal.value, stepStart: stepStart) else { continue }
+            for (index, goal) in step.goals.enumerated() where goal.par == nil {
+                guard let value = trial.value(of: goal) else { continue }
                 best[index] = best[index].map { goal.better == .lower ? min($0, value) : max($0, value) } ?? value
             }
         }

@@ -1,4 +1,6 @@
 import LabFormat
+import LabSandbox
+import PlatformCore
 import SimKernel
 
 extension Session {

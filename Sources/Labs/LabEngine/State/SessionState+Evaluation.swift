@@ -35,10 +35,4 @@ extension SessionState {
         if parts.isEmpty, shell.calls.writes != earlier.shell.calls.writes { return "the sandbox" }
         return parts.isEmpty ? nil : parts.joined(separator: " and ")
     }
-
-    /// The value of a lab's expression, if it is a finite number.
-    func number(_ expression: String, stepStart: SessionState) -> Double? {
-        guard let number = evaluator(stepStart).value(expression)?.double, number.isFinite else { return nil }
-        return number
-    }
 }

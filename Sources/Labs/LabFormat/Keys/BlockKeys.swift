@@ -32,7 +32,7 @@ extension BlockKind {
         case .timeline: .timeline
         case .topology, .replication: KeySet(self, [.optionalCaption])
         case .shell, .setup, .given, .solution, .wrong, .output, .check, .claim, .fill, .hint, .passed, .alert,
-            .exercise, .exerciseAnswer, .exerciseWrong, .exerciseVariant, .pin, .file:
+            .exercise, .exerciseAnswer, .exerciseWrong, .exerciseVariant, .pin, .guide, .file:
             nil
         }
     }
@@ -130,6 +130,7 @@ extension KeySet {
             YAMLKey(
                 "better", .cases(of: GoalBlock.Better.self), "Whether the value is minimised or maximised.",
                 required: "Add `better: lower` or `better: higher`"),
+            YAMLKey("par", .number(atLeast: 0), "The value that earns all points; by default the best solution's."),
             YAMLKey("unit", .text, "`%`, `s`, `ms`, `MB`, `$` or a plural noun."),
         ])
 

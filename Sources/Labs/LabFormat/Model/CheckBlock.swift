@@ -65,6 +65,8 @@ package struct GoalBlock: Sendable, Hashable {
     /// The expression whose value is compared with par.
     package let value: Excerpt
     package let better: Better
+    /// Nil if the best solution sets it.
+    package let par: Double?
     package let unit: String
     package let line: Int
 }

@@ -25,6 +25,8 @@ package struct Prose: Sendable, Hashable {
     var definitions = ""
     /// The cases that a hint or a closing text belongs to; empty for all.
     package internal(set) var cases: [LabReference] = []
+    /// Whether it is a `guide` block, which only guided modes show.
+    package internal(set) var isGuide: Bool = false
 
     /// The text, followed by the definitions that make it self-contained.
     package var markdown: String { definitions.isEmpty ? text : text + "\n\n" + definitions }

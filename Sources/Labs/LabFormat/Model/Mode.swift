@@ -15,6 +15,9 @@ package enum Mode: String, Sendable, Hashable, Codable, CaseIterable {
         }
     }
 
+    /// Whether this mode shows `guide` blocks, and lists the methods that a step needs.
+    package var isGuided: Bool { self == .lab || self == .demo }
+
     /// Whether an attempt in this mode earns points.
     package var counts: Bool { self != .demo }
 

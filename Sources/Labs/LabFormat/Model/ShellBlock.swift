@@ -12,6 +12,8 @@ package struct ShellBlock: Sendable, Hashable {
     package internal(set) var script: SetupScript?
     /// Whether it is a `shell setup before-data` block.
     package internal(set) var runsBeforeData = false
+    /// Whether it is a `shell guide` block, which only guided modes show.
+    package internal(set) var isGuide: Bool = false
     /// The cases that it belongs to; empty for all.
     package internal(set) var cases: [LabReference] = []
 }

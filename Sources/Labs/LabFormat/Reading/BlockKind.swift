@@ -20,6 +20,7 @@ enum BlockKind: String, CaseIterable, Sendable {
     case exerciseWrong = "exercise wrong"
     case exerciseVariant = "exercise variant"
     case pin
+    case guide
     case file
     case hint
     case passed
@@ -41,6 +42,7 @@ enum BlockKind: String, CaseIterable, Sendable {
     var flags: [String] {
         switch self {
         case .check: ["each", "keep", "constraint"]
+        case .shell: ["guide"]
         case .setup: ["before-data"]
         case .exercise: ["keep"]
         default: []
@@ -95,8 +97,8 @@ enum BlockKind: String, CaseIterable, Sendable {
     /// The kinds whose fence is ordinary code unless it has a title.
     static let titled: [BlockKind] = [.claim, .exercise, .pin, .show, .file]
 
-    /// The kinds that their name alone identifies.
-    static let reserved = allCases.filter { !titled.contains($0) }
+    /// The kinds for which lint reports a similar name. Older labs may have blocks whose language resembles `guide`.
+    static let reserved = allCases.filter { !titled.contains($0) && $0 != .guide }
 
     static let languages = reserved.map(\.rawValue).filter { !$0.contains(" ") }
 }

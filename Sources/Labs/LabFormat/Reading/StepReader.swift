@@ -135,7 +135,10 @@ struct StepReader {
     private mutating func read(_ fence: Fence, _ info: BlockInfo, isFirst: Bool) {
         switch info.kind {
         case .step: readMetadata(fence, isFirst: isFirst)
-        case .shell: step.nodes.append(.shell(blocks.shell(fence, .shell)))
+        case .shell:
+            var shell = blocks.shell(fence, .shell)
+            shell.isGuide = info.flags.contains("guide")
+            step.nodes.append(.shell(shell))
         case .setup: step.setup.append(blocks.setup(fence, info))
         case .given: step.nodes.append(.given(blocks.setup(fence, info)))
         case .solution: step.solutions.append(blocks.solution(fence, info))
@@ -152,6 +155,7 @@ struct StepReader {
         case .exercise: step.nodes.append(.exercise(blocks.exercise(fence, info)))
         case .exerciseAnswer, .exerciseWrong, .exerciseVariant: blocks.addExercisePart(fence, info, to: &step.nodes)
         case .pin: append(help(fence, info).map { .pin(title: info.title?.text ?? "", $0) })
+        case .guide: append(help(fence, info).map(LabNode.prose))
         case .file: readFile(fence, info)
         case .passed: readPassed(fence, info)
         case .alert: readAlert(fence, info)
@@ -192,6 +196,7 @@ struct StepReader {
     private func help(_ fence: Fence, _ info: BlockInfo) -> Prose? {
         var prose: Prose? = blocks.prose(fence, info.kind).map(document.help)
         prose?.cases = info.cases
+        prose?.isGuide = info.kind == .guide
         return prose
     }
 

@@ -104,6 +104,7 @@ import Testing
             logic: [
                 "value": ("value: 1\nbetter: lower", "value: 2\nbetter: lower"),
                 "better": ("value: 1\nbetter: lower", "value: 1\nbetter: higher"),
+                "par": ("value: 1\nbetter: lower", "value: 1\nbetter: lower\npar: 2"),
             ],
             text: "unit"),
         BlockKind.controls.phrase: Roles(

@@ -35,6 +35,15 @@ struct LabPlanTests {
             ```
             """
 
+    @Test(arguments: Mode.allCases)
+    func onlyGuidedModesShowGuides(_ mode: Mode) throws {
+        let guides = "```guide\nRead the **log**.\n```\n\n```shell guide\nprint(7)\n```\n\n"
+        let text = Self.text.replacing("```fill", with: guides + "```fill")
+        let count = try Sample.plan(text, mode: mode).steps[0].nodes.count
+        let plain = try Sample.plan(Self.text, mode: mode).steps[0].nodes.count
+        #expect(count - plain == ([.lab, .demo].contains(mode) ? 2 : 0))
+    }
+
     @Test("Commands are statements with their lines; statements on the same line are one command")
     func commands() throws {
         let step = try #require(try Sample.plan(Self.text).steps.first)

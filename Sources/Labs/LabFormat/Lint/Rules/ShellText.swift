@@ -75,7 +75,7 @@ private struct ShellReader {
         }
         for block in step.checks { check(block) }
         for block in step.claims { _ = script(block.source, of: .claim, atLine: block.line) }
-        for block in step.goals { expression(block.value, declared: prepared) }
+        for block in step.goals { expression(block.value, declared: prepared.union([ViewBlock.actionsName])) }
         for block in step.quizzes {
             if let when = block.experiment.when { expression(when, declared: prepared) }
             for case .expression(let answer, _) in [block.response] + block.feedback.mistakes.map(\.response) {

@@ -7,7 +7,8 @@ enum WrongAnswers: LabRule {
         for step in linted.lab.steps {
             let named = Set(step.wrongs.flatMap(\.fails).map(\.name))
             let constraints = linted.lab.builtInConstraints(of: step).filter { !$0.isHarm || named.contains($0.id) }
-            let titles = step.checks.map(\.title) + constraints.map(\.id)
+            let goals = step.goals.map(\.title).filter(named.contains)
+            let titles = step.checks.map(\.title) + constraints.map(\.id) + goals
             for wrong in step.wrongs { check(wrong, titles, linted.findings) }
             for check in step.checks where check.holdsFromStart && !named.contains(check.title) {
                 let kind = check.isConstraint ? "constraint" : "`check keep`"
