@@ -56,6 +56,12 @@ package struct Sandbox: Sendable {
     }
     /// Only scenes read this, so it is not part of any hash.
     package var lastRace: RaceReport?
+    /// Likewise.
+    package var lastMeasuredRequest: MeasuredRequest?
+    package var accessLog: AccessLog? {
+        get { cluster.accessLog }
+        set { cluster.accessLog = newValue }
+    }
     /// False for the copy on which a check runs, whose reads do not wait for the backlog of queries.
     package var waitsBehindLoads = true
     package private(set) var now: Micros = 0

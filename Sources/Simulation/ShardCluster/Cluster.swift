@@ -58,6 +58,8 @@ package struct Cluster: Sendable {
     var processes = ProcessSettings()
     var operationCounters = OperationCounters()
     var logs: ProcessLogs = ProcessLogs()
+    /// Set only while a measured command runs.
+    package var accessLog: AccessLog?
     package var loadActivity = LoadActivity()
     /// The members' disks. The platform owns them, and sets this before a dbStats.
     package var diskReadings: [NodeAddress: (usedBytes: Int64, totalBytes: Int64)] = [:]

@@ -63,6 +63,7 @@ extension SessionState {
         shell.scenario?.allowed = step.allowed
         shell.scenario?.fixed = step.fixed
         sandbox.lastRace = nil
+        sandbox.lastMeasuredRequest = nil
         let collections = sandbox.cluster.collectionVersions
         try runSetupAndGivenCode(of: step, in: lab)
         sandbox.writeLog.removeAll()

@@ -82,6 +82,8 @@ struct Machine {
     var race: RaceRun?
     /// The number of running `testRace` calls.
     var raceDepth: Int = 0
+    /// Set while `measureRequest` runs its function.
+    var requestMeter: RequestMeter?
     /// The session in which this input, or this request of a race, last started a transaction.
     var transactionSession: Int?
     /// The first write that bypassed that transaction.

@@ -92,6 +92,10 @@ struct SandboxPointer {
 
     func setLastRace(_ report: RaceReport?) { sandbox.pointee.lastRace = report }
 
+    func setLastMeasuredRequest(_ request: MeasuredRequest?) { sandbox.pointee.lastMeasuredRequest = request }
+
+    func setAccessLog(_ log: AccessLog?) { sandbox.pointee.accessLog = log }
+
     func show(_ graph: Graph) { sandbox.pointee.show(graph) }
 
     func setShellMemory(_ bytes: Int) { sandbox.pointee.setMemory(shell: Int64(bytes)) }

@@ -24,6 +24,18 @@ package struct JoinQuery {
         self.pipeline = pipeline
         self.constants = constants
     }
+
+    /// Appends the sorts, skips and limits that follow the query's filter.
+    package func limiting(_ search: Pipeline) -> Pipeline {
+        var search = search
+        for stage in pipeline?.afterLeadingFilter.stages ?? [] {
+            switch stage {
+            case .sort, .skip, .limit: search.stages.append(stage)
+            default: return search
+            }
+        }
+        return search
+    }
 }
 
 extension Pipeline {

@@ -42,7 +42,9 @@ final class JoinWork {
             kind == .pushedDown && cluster.shardKey(of: name) == nil && !cluster.catalog.views.contains(name)
         var units = Self.initialUnits
         var last: Search?
+        let noteAccesses = cluster.accessObserver(of: collection, request)
         return { [self] query in
+            noteAccesses?(query)
             if !hasOnePlan { cluster.sample(join: query, on: name, request) }
             let isPlanned = hasOnePlan && last != nil
             if isPlanned, let part = last?.source.parts.first, case .scan? = part.plan?.route,

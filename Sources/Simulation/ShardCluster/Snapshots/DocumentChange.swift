@@ -2,6 +2,7 @@ package import BSON
 
 /// An insert has no `before`, and a delete has no `after`.
 package struct DocumentChange: Sendable, Equatable {
+    package let database: String
     package let collection: String
     package let before: BSONDocument?
     package let after: BSONDocument?
@@ -19,15 +20,29 @@ extension Cluster {
         }
     }
 
-    private static func changes(_ record: ChangeRecord?, to object: BSONDocument, in name: String) -> [DocumentChange] {
+    fileprivate static func changes(_ record: ChangeRecord?, to object: BSONDocument, in name: String)
+        -> [DocumentChange]
+    {
         let collection = String(name.drop { $0 != "." }.dropFirst())
+        func change(from before: BSONDocument?, to after: BSONDocument?) -> [DocumentChange] {
+            let database = String(name.prefix { $0 != "." })
+            return [DocumentChange(database: database, collection: collection, before: before, after: after)]
+        }
         switch record?.change {
-        case .insert: return [DocumentChange(collection: collection, before: nil, after: object)]
-        case .update(_, let before): return [DocumentChange(collection: collection, before: before, after: object)]
-        case .delete(let before): return [DocumentChange(collection: collection, before: before, after: nil)]
+        case .insert: return change(from: nil, to: object)
+        case .update(_, let before): return change(from: before, to: object)
+        case .delete(let before): return change(from: before, to: nil)
         case .transaction(_, _, let operations):
             return operations.flatMap { changes($0.record, to: $0.object, in: $0.namespace.text) }
         default: return []
+        }
+    }
+}
+
+extension Shard {
+    func documentChanges(after end: OpTime) -> [DocumentChange] {
+        (history.oplog.entries(after: end) ?? []).flatMap {
+            Cluster.changes($0.record, to: $0.object, in: $0.namespace)
         }
     }
 }

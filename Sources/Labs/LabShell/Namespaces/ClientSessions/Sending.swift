@@ -14,10 +14,10 @@ extension Machine {
         state.heap.measureIfUncertain()
         world.simulation?.setShellMemory(state.heap.bytes)
         let workLeft = meter.left
-        var reply = run(wrapped, on: database)
+        var reply = runMeasuring(wrapped, on: database)
         if meter.isExhausted, workLeft / ShellLimits.unitsPerStep > limits.steps / 10 * 9 { hasLargeCommand = true }
         if isRetryable(wrapped, traits), Self.asksForRetry(reply, isRead: Self.isRead(traits)) {
-            let second = run(wrapped, on: database)
+            let second = runMeasuring(wrapped, on: database)
             // If the retry performed no writes, the error of the first attempt is the one to report.
             if !Self.labels(of: second).contains("NoWritesPerformed") { reply = second }
         }

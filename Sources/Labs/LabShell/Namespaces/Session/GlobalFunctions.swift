@@ -91,7 +91,8 @@ private let conversion: [Method] = [
 
 let globalFunctions = MemberTable(
     "global", "Functions without a namespace",
-    timeFunctions + [crashAfterMethod, testRaceMethod] + printing + conversion + connecting + shellFunctions
+    timeFunctions + [crashAfterMethod, testRaceMethod, measureRequestMethod] + printing + conversion + connecting
+        + shellFunctions
         + scriptFunctions.since(14)
         + [risksFunction]
 )

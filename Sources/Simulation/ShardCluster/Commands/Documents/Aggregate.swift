@@ -227,10 +227,12 @@ extension Cluster {
         _ database: String, _ constants: ExpressionConstants, _ budget: StepBudget, _ request: CommandRequest
     ) -> PipelineEnvironment {
         let snapshot = self
-        return PipelineEnvironment(
+        var environment = PipelineEnvironment(
             constants: constants, budget: budget,
             read: { (collection) throws(CommandError) in
                 var cluster = snapshot
+                // A server would not read the whole collection.
+                cluster.accessLog = nil
                 let all = Matcher(root: .always, constants: .comparing(by: constants.collation))
                 let source = try cluster.source(of: Namespace(database, collection), for: all, request)
                 var documents: [BSONDocument] = []
@@ -243,6 +245,10 @@ extension Cluster {
                 }
                 return documents
             }, chance: generator.split())
+        if accessLog != nil {
+            environment.observeJoin = { collection, _ in snapshot.accessObserver(of: collection, request) ?? { _ in } }
+        }
+        return environment
     }
 }
 
