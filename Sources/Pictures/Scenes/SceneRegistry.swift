@@ -4,6 +4,7 @@ package enum SceneRegistry {
     /// If several scenes fit a step equally well, the first one is shown.
     package static let all: [any Scene.Type] = [
         RaceScene.self,
+        DocumentsScene.self,
         TransactionsScene.self,
         RegionsScene.self,
         PoolsScene.self,

@@ -68,7 +68,9 @@ function openRow(event) {
   event.preventDefault()
   const opened = document.getElementById(row.getAttribute('href').slice(1))
   for (const view of stage.querySelectorAll('.view')) view.setAttribute('display', view === opened ? 'inline' : 'none')
-  opened.querySelector('[aria-current]').focus({ preventScroll: true })
+  // Closing a document leads back to its tile.
+  const focused = opened.querySelector('[aria-current]') ?? opened.querySelector(`[href="#${row.closest('.view').id}"]`)
+  focused.focus({ preventScroll: true })
 }
 
 // The reply to an input shows the tab from which it was sent, but a new step begins with its own scene.

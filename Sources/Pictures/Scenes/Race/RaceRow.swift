@@ -25,6 +25,7 @@ struct RaceRow {
 
     private static let maxSteps: Int = 24
     private static let maxChanges: Int = 6
+    private static let maxFields: Int = 3
 
     var detail: String { line.map { "\($0): \(reply)" } ?? reply }
     var isCommand: Bool { kind == .command || kind == .failedCommand }
@@ -54,37 +55,45 @@ struct RaceRow {
         return [RaceRow(action: "Already stored", changes: changes)] + rows
     }
 
-    /// "+ 21, eve@x.test", "deleted 21, eve@x.test" or "4: balance 100 -> 95".
+    /// "+ 21, eve@x.test", "deleted 21, eve@x.test", "4: balance 100 -> 95" or "4: reviews.1.name: Ada -> Eve".
     private static func text(of change: DocumentChange, _ fields: [String]) -> String {
         guard let after = change.after else { return "deleted " + text(of: change.before ?? [:], fields) }
         guard let before = change.before else { return "+ " + text(of: after, fields) }
-        let keys = after.keys.prefix(50) + before.keys.prefix(50).filter { after[$0] == nil }
-        let parts = chosen(keys.filter { before[$0] != after[$0] }, fields).map { key in
-            "\(text(key, before[key])) -> \(text(after[key]))"
+        let parts = chosen(changedKeys(from: before, to: after), fields).flatMap { key in
+            nestedChanges(at: key.cut(to: 30), from: before[key], to: after[key])
+                ?? ["\(DocumentText.text(of: before[key], named: key)) -> \(DocumentText.text(of: after[key]))"]
         }
-        return "\(text(after["_id"])): " + parts.joined(separator: ", ")
+        return "\(DocumentText.text(of: after["_id"])): " + parts.prefix(maxFields).joined(separator: ", ")
+    }
+
+    private static func changedKeys(from before: BSONDocument, to after: BSONDocument) -> [String] {
+        (after.keys.prefix(50) + before.keys.prefix(50).filter { after[$0] == nil }).filter { before[$0] != after[$0] }
+    }
+
+    /// Nil if the values are best shown whole, as is a list of plain values that has grown or shrunk.
+    private static func nestedChanges(at path: String, from before: BSONValue?, to after: BSONValue?) -> [String]? {
+        let changes: [(key: String, before: BSONValue?, after: BSONValue?)]
+        switch (before, after) {
+        case (.document(let old)?, .document(let new)?):
+            changes = changedKeys(from: old, to: new).prefix(maxFields).map { ($0.cut(to: 30), old[$0], new[$0]) }
+        case (.array(let old)?, .array(let new)?)
+        where old.count == new.count || (new.first ?? old.first)?.document != nil:
+            let places = (0..<max(old.count, new.count)).filter { old.dropFirst($0).first != new.dropFirst($0).first }
+            changes = places.prefix(maxFields).map { (String($0), old.dropFirst($0).first, new.dropFirst($0).first) }
+        default: return nil
+        }
+        return changes.flatMap { key, before, after in
+            nestedChanges(at: "\(path).\(key)", from: before, to: after)
+                ?? ["\(path).\(key): \(DocumentText.text(of: before)) -> \(DocumentText.text(of: after))"]
+        }
     }
 
     private static func text(of document: BSONDocument, _ fields: [String]) -> String {
         let keys = ["_id"] + chosen(document.keys.filter { $0 != "_id" }, fields)
-        return keys.map { text($0, document[$0]) }.joined(separator: ", ")
+        return keys.map { DocumentText.text(of: document[$0], named: $0) }.joined(separator: ", ")
     }
 
     private static func chosen(_ keys: [String], _ fields: [String]) -> [String] {
-        Array((keys.contains(where: fields.contains) ? keys.filter(fields.contains) : keys).prefix(3))
-    }
-
-    /// Strings usually explain themselves, so only other values get their field's name.
-    private static func text(_ key: String, _ value: BSONValue?) -> String {
-        key == "_id" || value?.string != nil ? text(value) : "\(key.cut(to: 30)) \(text(value))"
-    }
-
-    private static func text(_ value: BSONValue?) -> String {
-        switch value {
-        case .none: "none"
-        case .objectID(let id)?: "#" + id.hex.suffix(3)
-        case .array(let values)?: "[\(ValueText.of(.array(values)).cut(to: 30))]"
-        case let value?: ValueText.of(value).cut(to: 30)
-        }
+        Array((keys.contains(where: fields.contains) ? keys.filter(fields.contains) : keys).prefix(maxFields))
     }
 }
