@@ -99,10 +99,6 @@ struct HostPlan: Sendable, Equatable {
 
     var headlines: [Headline] { [Headline("\(processes) of \(hosts.count)", "Processes up", measure: "processes")] }
 
-    var level: Level {
-        Level("Working processes", Double(hosts.count(where: \.isWorking)))
-    }
-
     var table: SceneTable {
         SceneTable(
             "Hosts", columns: ["host", "state", "replica set", "shard"],
@@ -150,7 +146,7 @@ extension HostSnapshot {
         switch state {
         case .empty: file == nil ? "empty" : "no process"
         case .stopped: "stopped"
-        case .waiting: "waiting"
+        case .waiting: "no config server"
         case .uninitiated: "no set yet"
         case .running: role == .router ? "mongos" : "mongod"
         case .primary: "primary"

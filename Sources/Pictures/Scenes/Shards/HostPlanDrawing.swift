@@ -143,7 +143,8 @@ struct HostPlanDrawing {
             case .primary: canvas.rect(box, .solid, ink, radius: 9, key: "box")
             case .secondary, .running: canvas.rect(box, .tinted, ink, radius: 9, key: "box")
             }
-            let lettering: Ink? = host.state == .primary ? .card : host.state == .stopped ? .failure : nil
+            let isDown = host.state == .stopped || host.state == .waiting
+            let lettering: Ink? = if host.state == .primary { .card } else if isDown { .failure } else { nil }
             let width: Double = box.width - canvas.pick(8, narrow: 4)
             canvas.text(name, at: box.centre.moved(0, -7.5), .bold, lettering, anchor: .middle, maxWidth: width)
             canvas.text(

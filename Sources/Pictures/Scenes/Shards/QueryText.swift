@@ -7,11 +7,16 @@ struct QueryText {
     let pattern: ShardKeyPattern
 
     private static let maxValues = 3
+    private static let maxConditions = 3
 
-    /// "zip 91000 to 91999"
+    /// "zip 91000 to 91999". Of many conditions, those on the shard key come first, because they decide the route.
     var filter: String {
         guard let conditions = query.conditions else { return ShardKeyText.document(query.filter) }
-        return conditions.isEmpty ? "all documents" : conditions.prefix(3).map(Self.text).joined(separator: ", ")
+        guard !conditions.isEmpty else { return "all documents" }
+        guard conditions.count > Self.maxConditions else { return conditions.map(Self.text).joined(separator: ", ") }
+        let onKey = pattern.fields.flatMap { field in conditions.filter { $0.field == field.name } }
+        let shown = (onKey + conditions.filter { !onKey.contains($0) }).prefix(Self.maxConditions)
+        return shown.map(Self.text).joined(separator: ", ") + ", \u{2026}"
     }
 
     /// Why the router cannot limit the query to some keys; nil if it can, or if the query wants everything.

@@ -58,8 +58,9 @@ struct ShardRequestsDrawing {
         let isAsking = scene.data.axis?.query != nil
         canvas.stroke(link, isAsking ? .accent : .rule, width: isAsking ? 2.5 : 1.5, key: "link")
         if scene.hottest != nil { canvas.flow(link, spacing: 12, key: "requests") }
-        let isFailing = scene.load?.isFailing == true
-        let detail = isFailing ? "failing" : activity
+        let hasFailed = scene.probe?.lastError != nil
+        let isFailing = scene.load?.isFailing == true || hasFailed
+        let detail = if hasFailed { "has errors" } else if isFailing { "failing" } else { activity }
         canvas.part("app", name: "load", label: "App, \(detail)", commands: scene.appCommands) {
             let clients = scene.load?.clients ?? 0
             canvas.node(
@@ -74,6 +75,7 @@ struct ShardRequestsDrawing {
             return "\(ShardRowsDrawing.count(total)) \(inflected("insert", for: total))"
         }
         if scene.data.axis?.query != nil { return "1 query" }
+        if let probe = scene.probe { return Figure.compact(probe.writeRate) + " writes/s" }
         guard scene.isLoaded else {
             return scene.queryRate > 0
                 ? Figure.compact(scene.queryRate) + canvas.pick(" queries/s", narrow: " req/s") : "idle"

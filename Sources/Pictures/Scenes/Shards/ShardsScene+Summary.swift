@@ -20,6 +20,7 @@ extension ShardsScene {
 
     package var captionIsFailure: Bool {
         if tileText?.markedValue != nil { return true }
+        if probe?.lastError != nil { return true }
         guard hosts == nil, !data.shards.isEmpty, trouble == nil else { return false }
         return work?.overload != nil && (request == nil || typicalQuery != nil)
     }
@@ -61,6 +62,9 @@ extension ShardsScene {
         if !data.hasRouter { return "No router is running, so the app cannot reach any shard." }
         let down = data.shards.filter { !$0.hasPrimary }.map(\.name)
         guard let first = down.first else {
+            if let error = probe?.lastError {
+                return TerminalText.cleanLine("A request of the app has failed: " + error)
+            }
             return load?.isFailing == true ? "The app's batches are failing. load.errors() shows why." : nil
         }
         return down.count == 1
@@ -188,7 +192,7 @@ extension ShardsScene {
     }
 
     package var level: Level? {
-        if let hosts { return hosts.level }
+        guard hosts == nil else { return nil }
         if options.contains(.share) {
             let share = Double(data.shards.map(\.documents).min() ?? 0) / Double(max(data.documents, 1))
             return Level("Share of the emptiest shard", 100 * share, unit: "%", measure: "share")

@@ -8,7 +8,7 @@ import SimKernel
 package struct ShardsScene: Scene {
     /// The names in `parts` that change what is shown.
     enum Option: String, Sendable {
-        case databases, jumbo, batchTime, share, cpu, gap, duplicates, zones, blocks
+        case databases, jumbo, batchTime, share, cpu, gap, duplicates, zones, blocks, probe
         /// Learners have to find out for themselves why the balancer skips a chunk.
         case noFlags = "no-flags"
         case allQueries = "all-queries"
@@ -29,6 +29,8 @@ package struct ShardsScene: Scene {
 
     let data: ShardingSnapshot
     let load: InsertLoadSnapshot?
+    /// The newest probe, whichever collection it uses. Nil unless the step asks for it.
+    private(set) var probe: RegionalClient?
     /// The queries per second that loads send to the collection.
     let queryRate: Double
     /// The shards that each query of a load asks, the most first. Empty unless the step asks for `all-queries`.
@@ -78,6 +80,11 @@ package struct ShardsScene: Scene {
         let draining = sandbox.cluster.activeShards.filter { sandbox.cluster[$0].isDraining }
         let namespace = Self.namespace(among: wanted, draining: draining, since: focus.start, in: sandbox)
         load = namespace.flatMap(sandbox.platform.insertLoadSnapshot)
+        if options.contains(.probe),
+            case .replicaSet(let set) = sandbox.platform.regionsSnapshot(sandbox.cluster, names: []).subject
+        {
+            probe = set.clients.last { $0.kind == .probe && $0.isRunning }
+        }
         let queries =
             sandbox.platform.queryNames.isEmpty ? [] : sandbox.platform.queriesSnapshot(in: sandbox.cluster).queries
         let ownQueries = queries.filter { $0.namespace == namespace }
