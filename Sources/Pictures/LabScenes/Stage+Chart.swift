@@ -40,10 +40,10 @@ extension Stage {
         let goal = goals.first { $0.measure != nil && $0.measure == level.measure }
         data.goal =
             goal.map { Self.line(of: $0, last: level.value) }
-            ?? level.alertBound.map { ChartData.Goal($0, side: nil, name: "alert") }
+            ?? level.alertBound.map { ChartData.Goal($0, side: nil, name: level.alertName) }
         // Without a goal, nothing else would show when the scene was red.
         if goal == nil {
-            let failures = samples.map { $0.level.isFailing ? $0.level.failure : nil }
+            let failures = samples.map(\.level.bandName)
             var named: Set<String> = []
             data.marks = samples.indices.compactMap { index in
                 guard let failure = failures[index], index == 0 || failures[index - 1] != failure else { return nil }

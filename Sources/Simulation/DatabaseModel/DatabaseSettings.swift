@@ -61,7 +61,7 @@ package struct DatabaseSettings: Sendable, Hashable {
     package internal(set) var sentinels = 3
     var quorum = 2
     package internal(set) var downAfter: Micros = .seconds(30 as Int64)
-    var minimumReplicas = 0
+    package internal(set) var minimumReplicas = 0
     var minimumReplicasLag: Micros = .seconds(10 as Int64)
 
     // HAProxy's inter, rise and fall.

@@ -12,14 +12,19 @@ package struct PurchaseScene: Scene {
     package static let keywords = ["cost.compare"]
 
     /// Servers that are all bought or all rented, and used for the same hours a day.
-    private struct Group: Equatable {
-        let text: String
+    struct Group: Equatable {
+        let count: Double
         let hours: Double
         let isBought: Bool
+
+        var text: String { "\(Figure.compact(count)) \(isBought ? "bought" : "rented")" }
+
+        func costsMore(at prices: PurchaseSnapshot) -> Bool { isBought == (hours < 24 * prices.breakEvenUse) }
     }
 
     private let data: PurchaseSnapshot?
     private let groups: [Group]
+    private let day: DayLoad?
     package let extraParts: [String]
 
     package static func subjects(in sandbox: Sandbox) -> [String] {
@@ -29,18 +34,19 @@ package struct PurchaseScene: Scene {
     package init(_ sandbox: Sandbox, focus: Focus) {
         data = sandbox.platform.purchaseSnapshot
         let namespace = focus.names.first.flatMap { try? Namespace(parsing: $0) }
-        groups = (namespace.map { sandbox.cluster.latestDocuments(in: $0, limit: 8) } ?? []).compactMap { document in
+        let documents = namespace.map { sandbox.cluster.latestDocuments(in: $0, limit: 8) } ?? []
+        day = documents.compactMap(DayLoad.init).first
+        let listed: [Group] = documents.compactMap { document in
             guard let count = document["servers"]?.double, let hours = document["hours"]?.double, count > 0,
                 (0...24).contains(hours)
             else { return nil }
-            let isBought = document["bought"] == .bool(true)
-            return Group(
-                text: "\(Figure.compact(count)) \(isBought ? "bought" : "rented")", hours: hours, isBought: isBought)
+            return Group(count: count, hours: hours, isBought: document["bought"] == .bool(true))
         }
+        groups = day?.layers.map(\.group) ?? listed
         extraParts = groups.isEmpty ? [] : Array(focus.names.prefix(1))
     }
 
-    private func costsMore(_ group: Group) -> Bool { group.isBought == (group.hours < 24 * (data?.breakEvenUse ?? 0)) }
+    private func costsMore(_ group: Group) -> Bool { data.map(group.costsMore) ?? false }
 
     /// A dot on the group's line, with a bar down to the other line if that is cheaper.
     private func draw(_ group: Group, _ data: PurchaseSnapshot, in grid: ChartGrid, on canvas: Canvas) {
@@ -57,6 +63,7 @@ package struct PurchaseScene: Scene {
     }
 
     package func draw(on canvas: Canvas, target: PurchaseScene?) {
+        if let day { return day.draw(on: canvas, prices: data) }
         let most = data.map { max($0.owned, $0.rentedAllDay) } ?? 1_000
         let area: Rect = canvas.pick(Rect(58, 32, 580, 228), narrow: Rect(54, 29, 282, 164))
         let grid = ChartGrid(area: area, axis: ChartAxis(0...24, labels: .numbers), top: ChartGrid.roundedUp(most))
@@ -122,6 +129,7 @@ package struct PurchaseScene: Scene {
     }
 
     package var tables: [SceneTable] {
+        if let day { return [day.table(data)] }
         guard let data else { return [] }
         let rows = [6.0, 12, 18, 24].map { hours in
             [hours, data.owned, data.rentedAllDay * hours / 24].map { Figure.decimal($0, places: 0) }

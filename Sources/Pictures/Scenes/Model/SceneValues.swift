@@ -50,6 +50,9 @@ package struct Level: Sendable, Hashable {
     package var measure: String?
     /// The bound of an alert on this value, which is drawn if there is no goal.
     package var alertBound: Double?
+    package var alertName: String = "alert"
+    /// Whether the value is beyond that bound, but not yet for long enough.
+    package var isAlertPending = false
 
     package init(_ title: String, _ value: Double, unit: String = "", isFailing: Bool = false, measure: String? = nil) {
         self.title = title
@@ -57,6 +60,11 @@ package struct Level: Sendable, Hashable {
         self.unit = unit
         self.isFailing = isFailing
         self.measure = measure
+    }
+
+    package var bandName: String? {
+        if isFailing { return failure }
+        return isAlertPending ? "pending" : nil
     }
 
     /// A value in this level's unit, or in a larger one that fits: "60 s" for 60,000 ms.

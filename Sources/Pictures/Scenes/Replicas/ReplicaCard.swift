@@ -17,6 +17,11 @@ struct ReplicaCard {
     init(_ view: ReplicaView) {
         if let values = view.values, let reader = view.reader {
             describe(values, readBy: reader, in: view)
+        } else if let (title, reason) = view.obstacleToWrites {
+            say(title, .failure, reason)
+        } else if let member = view.memberAtRisk, view.lostAndDoomedWrites > view.lostWrites {
+            let reason = "\(member.name) acknowledged them, but the new primary will never get them."
+            say("\(countedWrites(view.lostAndDoomedWrites)) lost", .failure, reason)
         } else if let member = view.memberAtRisk, let count = member.log?.atRisk {
             let reason = "Acknowledged, but only \(view.holder(member.name)) has \(count == 1 ? "it" : "them")."
             say("\(countedWrites(count)) at risk", .warning, reason)
@@ -100,11 +105,11 @@ struct ReplicaCard {
 
     private mutating func describe(_ loss: ReplicaGroup.Loss, in view: ReplicaView) {
         if loss.acknowledged > 0 {
-            let (subject, object) = loss.acknowledged == 1 ? ("It was", "it") : ("They were", "them")
-            let reason = "\(subject) acknowledged, but only \(view.holder(loss.member)) had \(object)."
-            let earlier = view.lostWrites - loss.acknowledged
-            let rest = earlier > 0 ? " Lost earlier: \(Figure.whole(earlier))." : ""
-            say("\(countedWrites(loss.acknowledged)) lost", .failure, reason + rest)
+            let (subject, object) = view.lostWrites == 1 ? ("It was", "it") : ("They were", "them")
+            let holder = view.lostWrites > loss.acknowledged ? "an old primary" : view.holder(loss.member)
+            say(
+                "\(countedWrites(view.lostWrites)) lost", .failure,
+                "\(subject) acknowledged, but only \(holder) had \(object).")
         } else {
             title = "\(countedWrites(loss.writes)) discarded"
             text = "No client had been told that \(loss.writes == 1 ? "it was" : "they were") saved."
@@ -207,5 +212,32 @@ struct ReplicaCard {
         guard let goal = canvas.goal(for: "cpu") else { return }
         let x = box.x + box.width * min(max(goal.limit / 100, 0), 1)
         canvas.stroke(.line(Point(x, box.y - 6), Point(x, box.maxY + 6)), .text, .dashed)
+    }
+}
+
+extension ReplicaView {
+    /// The setting that keeps a database from taking writes.
+    fileprivate var obstacleToWrites: (title: String, reason: String)? {
+        guard let settings = failoverSettings else { return nil }
+        let isReachable = primary.map { !$0.isCutOff } ?? false
+        if !isReachable, settings.sentinels > 0, 2 * settings.runningSentinels <= settings.sentinels {
+            return (
+                "No failover",
+                "Sentinels left: \(settings.runningSentinels) of \(settings.sentinels). That is not a majority."
+            )
+        }
+        guard let primary, isWriting else { return nil }
+        let replicas = group.members.count {
+            isReachable && $0.role == .secondary && $0.state == .running && !$0.isCutOff
+        }
+        if primary.refusesWrites, settings.minimumReplicas > replicas {
+            let needed = counted(settings.minimumReplicas, "replica")
+            return ("Writes refused", "The primary needs \(needed), and reaches \(replicas).")
+        }
+        guard settings.standbys > replicas else { return nil }
+        return (
+            "Writes hang",
+            "A write waits for \(counted(settings.standbys, "replica")), and the primary reaches \(replicas)."
+        )
     }
 }

@@ -1,6 +1,7 @@
 import CloudPlatform
 import LabViews
 import ShardCluster
+import TrafficModel
 import Wording
 
 /// What has happened to a replica set or database between two snapshots.
@@ -15,7 +16,7 @@ struct ReplicaEvents {
             }
             return stateChange(from: old, to: member) ?? otherChange(from: old, to: member)
         }
-        return [loss, election].compactMap(\.self) + members + [risk, update].compactMap(\.self) + clients
+        return [loss, election, alert].compactMap(\.self) + members + [risk, update].compactMap(\.self) + clients
     }
 
     private var loss: SceneEvent? {
@@ -29,6 +30,11 @@ struct ReplicaEvents {
             ? "Only \(loss.member) had \(writes), now lost."
             : "\(loss.member) rejoins and rolls back \(writes) that the new primary never received."
         return SceneEvent(sentence, isFailure: true)
+    }
+
+    private var alert: SceneEvent? {
+        guard let alert = now.alert, alert.state == .firing, before.alert?.state != .firing else { return nil }
+        return SceneEvent("The alert \(alert.name) fires.", name: "alert fires")
     }
 
     private var election: SceneEvent? {
@@ -101,7 +107,9 @@ struct ReplicaEvents {
         }
         if member.refusesWrites, !old.refusesWrites { return SceneEvent("\(name) stops accepting writes.") }
         if old.isOutOfRotation != member.isOutOfRotation {
-            guard member.isOutOfRotation else { return SceneEvent("\(name) passes the balancer's health checks.") }
+            guard member.isOutOfRotation else {
+                return SceneEvent("\(name) passes the balancer's health checks.", name: "\(name) ready")
+            }
             let checks = counted(now.failoverSettings?.maxFailedChecks ?? 0, "failed check")
             return member.state == .running
                 ? nil : SceneEvent("After \(checks), the balancer stops using \(name).", name: "\(name) taken out")

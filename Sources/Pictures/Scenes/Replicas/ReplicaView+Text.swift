@@ -1,6 +1,7 @@
 import CloudPlatform
 import LabViews
 import ShardCluster
+import TrafficModel
 import Wording
 
 extension ReplicaView {
@@ -51,7 +52,8 @@ extension ReplicaView {
         var headlines: [Headline] = []
         if lostWrites > 0, values == nil {
             let label = "Acknowledged writes lost"
-            headlines.append(Headline(Figure.grouped(Double(lostWrites)), label, isFailure: true, measure: "lost"))
+            headlines.append(
+                Headline(Figure.grouped(Double(lostAndDoomedWrites)), label, isFailure: true, measure: "lost"))
         }
         if let measured { headlines.append(measured) }
         let stale = clients.reduce(0) { $0 + $1.staleReads }
@@ -83,6 +85,14 @@ extension ReplicaView {
     }
 
     var level: Level? {
+        guard var level = measuredLevel, let alert else { return measuredLevel }
+        level.alertBound = alert.bound
+        level.alertName = "alert after \(Figure.span(seconds: alert.holdSeconds))"
+        level.isAlertPending = alert.state == .pending
+        return level
+    }
+
+    private var measuredLevel: Level? {
         let isFailing = isFailing || clients.contains { $0.status == .stale && topic == .lag }
         return switch topic {
         case .availability where clients.isEmpty && documents != nil:

@@ -1,6 +1,7 @@
 import CloudPlatform
 import LabViews
 import ShardCluster
+import TrafficModel
 import Wording
 
 /// The part of a snapshot that is worth showing, and the facts that several parts of the scene need.
@@ -28,6 +29,8 @@ struct ReplicaView: Equatable {
     var isAboutVotes: Bool = false
     /// Whether the card judges majority writes, even if no client sends any.
     var isAboutMajority: Bool = false
+    /// A rule on a database's CPU, in a step about that.
+    var alert: TrafficSnapshot.Alert?
     var documents: DocumentPanel?
     var values: ValuePanel?
 
@@ -89,6 +92,12 @@ struct ReplicaView: Equatable {
     /// A member that is down or cut off and has acknowledged writes that it cannot replicate.
     var memberAtRisk: ReplicaMember? {
         group.members.first { ($0.isCutOff || $0.state == .down) && $0.log?.atRisk ?? 0 > 0 }
+    }
+
+    /// A database's old primary acknowledges writes that will be lost, although they only count once it rejoins.
+    var lostAndDoomedWrites: Int {
+        guard isDatabase, lostWrites > 0, let member = memberAtRisk, member.term < group.term else { return lostWrites }
+        return lostWrites + (member.log?.atRisk ?? 0)
     }
 
     /// Who has the writes that are at risk or lost. In a large set, several members may have them.

@@ -2,6 +2,7 @@ import CloudPlatform
 package import LabSandbox
 import ShardCluster
 import SimKernel
+import TrafficModel
 
 /// One replica set or database: its clients, its members in a circle, and their logs or machines.
 package struct ReplicasScene: Scene {
@@ -61,6 +62,7 @@ package struct ReplicasScene: Scene {
             view.showsTerms = focus.names.contains(Self.termsPart)
             view.isAboutVotes = focus.names.contains(Self.votesPart)
             view.isAboutMajority = focus.names.contains(Self.majorityPart)
+            if topic == .cpu { view.alert = sandbox.platform.alertStates(ofMetrics: "database_cpu").first }
             view.values = values
             if database == nil, let set, let namespace = namespaces.first {
                 view.documents = DocumentPanel(
@@ -144,7 +146,7 @@ package struct ReplicasScene: Scene {
     package func level(of measure: String) -> Level? {
         switch measure {
         case "failed": view.map { Level("Failed requests", Double($0.failed), measure: measure) }
-        case "lost": view.map { Level("Acknowledged writes lost", Double($0.lostWrites), measure: measure) }
+        case "lost": view.map { Level("Acknowledged writes lost", Double($0.lostAndDoomedWrites), measure: measure) }
         default: nil
         }
     }

@@ -16,7 +16,8 @@ extension Platform {
         snapshot.failoverSettings = ReplicationSnapshot.FailoverSettings(
             isAutomatic: settings.failOver == .automatic, sentinels: settings.engine == .redis ? settings.sentinels : 0,
             runningSentinels: database.watch.phases.count, maxFailedChecks: settings.fall,
-            standbys: settings.synchronous.isOff ? 0 : settings.synchronous.count)
+            standbys: settings.synchronous.isOff ? 0 : settings.synchronous.count,
+            minimumReplicas: settings.minimumReplicas)
         snapshot.answeredPerSecond = Double(
             last.readsServed - before.readsServed + last.acknowledged - before.acknowledged)
         snapshot.lostWrites = Int(database.counts.lostAcknowledged)
@@ -101,7 +102,7 @@ extension ReplicatedDatabase {
         let (before, last) = recentCounts
         var writers = ReplicaClient(name: "writers", kind: .database)
         writers.writes = Double(load.writes)
-        writers.setting = settings.synchronous.isOff ? "asynchronous" : settings.synchronous.text
+        writers.setting = settings.synchronous.isOff ? "asynchronous" : "waits for \(settings.synchronous.count)"
         writers.targets = Array(members.indices.filter { members[$0].leads.isUp }.prefix(1))
         writers.targets += members.indices.filter { index in
             !writers.targets.contains(index) && stalePrimaryIndex(index).map { stalePrimaries[$0].clients > 0 } == true

@@ -11,6 +11,8 @@ package struct ReplicationSnapshot: Sendable, Equatable {
         package var maxFailedChecks: Int
         /// The replicas that a write waits for.
         package var standbys: Int
+        /// The replicas without which Redis refuses writes.
+        package var minimumReplicas: Int
     }
 
     /// The hardware that determines how fast a replica set serves a load.
