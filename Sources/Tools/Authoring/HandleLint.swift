@@ -27,7 +27,7 @@ enum HandleLint {
         if possible.contains(kind) { return nil }
         let remedy =
             possible.isEmpty
-            ? "Use the scene `scalers`, or `ring` with the part `timeline`"
+            ? "Use the scene `scalers` or `load-test`, or `ring` with the part `timeline`"
             : "It has \(listed(possible.map(words(for:))))"
         return ("with these parts, the scene `\(name)` has no place for \(words(for: kind))", remedy)
     }

@@ -132,7 +132,7 @@ import Testing
         let scene = playground.scene(AccountScene.self)
         playground.expectUsable(scene)
         let billed = try #require(playground.run("cost.report().running").double)
-        #expect(abs(try #require(scene.level).value - billed) < 0.001)
+        #expect(abs(scene.perHour - billed) < 0.001)
         for command in RenderedScene(scene).parts.flatMap(\.commands) { try playground.run(command.code) }
         #expect(playground.scene(AccountScene.self).headlines.first?.figure == "$0")
     }

@@ -43,7 +43,7 @@ package struct AccountScene: Scene {
     }
 
     private var cluster: CloudSnapshot.Database? { snapshot.cluster?.state == .deleting ? nil : snapshot.cluster }
-    private var perHour: Double {
+    var perHour: Double {
         snapshot.allHosts.filter(isOwn).reduce(cluster == nil ? 0 : snapshot.clusterPerHour) { $0 + $1.perHour }
     }
 
@@ -53,8 +53,10 @@ package struct AccountScene: Scene {
         if captionIsFailure {
             return "Atlas refused the script's request for a shard: its API key may not change clusters."
         }
-        return
-            "Your team pays for \(counted(snapshot.allHosts.count(where: isOwn), "host")) and \(counted(cluster?.shards ?? 0, "shard"))."
+        let hosts = snapshot.allHosts.count(where: isOwn)
+        guard hosts > 0 || cluster != nil else { return "Your team pays nothing." }
+        let items = "\(counted(hosts, "host")) and \(counted(cluster?.shards ?? 0, "shard"))"
+        return "Your team pays \(Figure.dollars(perHour)) per hour, for \(items)."
     }
 
     package var headlines: [Headline] {
@@ -64,7 +66,8 @@ package struct AccountScene: Scene {
         ]
     }
 
-    package var level: Level? { Level("Dollars per hour", perHour) }
+    /// Removing something takes no time, so a chart would keep showing the old cost.
+    package var level: Level? { nil }
 
     package var tables: [SceneTable] {
         let rows = (hosts + atlas + [machine]).map { [$0.name, $0.details.joined(separator: ", ")] }

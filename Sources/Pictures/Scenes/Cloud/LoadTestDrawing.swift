@@ -13,7 +13,7 @@ struct LoadTestDrawing {
     init(run: LoadTestSnapshot, canvas: Canvas) {
         self.run = run
         self.canvas = canvas
-        minutes = max(60, (run.minute(run.end) + 7) / 10 * 10)
+        minutes = max(70, (run.minute(run.end) + 7) / 10 * 10)
         grid = ChartGrid(
             area: Rect(62, 20, canvas.pick(490, narrow: 280), canvas.bounds.height - 178),
             axis: ChartAxis(0...Double(60 * minutes), labels: .minutes(since: 0)),
@@ -51,6 +51,21 @@ struct LoadTestDrawing {
         for (index, (shard, lane)) in zip(run.shards, lanes).enumerated() {
             canvas.named(["shards", shard.name]) { canvas.group(shard.name) { draw(shard, in: lane, .owner(index)) } }
         }
+        drawHandles(in: lanes)
+    }
+
+    /// A moment counts from the start of the test. The first two lanes belong to the shards that it starts with.
+    private func drawHandles(in lanes: [Rect]) {
+        let began = run.began.inSeconds
+        let axis = TimeAxis(
+            area: Rect(plot.x, plot.y, plot.width, (lanes.last?.maxY ?? plot.maxY) - plot.y),
+            window: began...began + Double(60 * minutes), stepStart: began)
+        let handles = canvas.handles.enumerated().map { index, handle in
+            var placed = axis.moment(handle, y: lanes[min(2 + index, lanes.count - 1)].centre.y)
+            placed.side = .left
+            return placed
+        }
+        canvas.drawHandles(handles)
     }
 
     /// A stripe behind the batch times for each migration.

@@ -16,6 +16,8 @@ package struct LoadTestScene: Scene {
         sandbox.platform.loadTestSnapshot(sandbox.cluster)?.shards.map(\.name) ?? []
     }
 
+    package static func handles(in focus: Focus) -> [SceneHandle.Kind] { [.moment] }
+
     package init(_ sandbox: Sandbox, focus: Focus) { run = sandbox.platform.loadTestSnapshot(sandbox.cluster) }
 
     package var caption: String {
