@@ -48,7 +48,7 @@ package struct Level: Sendable, Hashable {
     package var failure: String = "failing"
     /// The limit of a goal with the same measure is drawn as a dashed line.
     package var measure: String?
-    /// The bound of an alert on this value, which is drawn if there is no goal.
+    /// The bound of an alert or another setting on this value, which is drawn if there is no goal.
     package var alertBound: Double?
     package var alertName: String = "alert"
     /// Whether the value is beyond that bound, but not yet for long enough.

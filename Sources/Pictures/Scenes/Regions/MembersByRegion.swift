@@ -123,7 +123,10 @@ struct MembersByRegion: RegionContent {
     private var measuredLevel: Level {
         if focus.names.contains("age") {
             let age: Double = replicas.clients.map(\.ageSeconds).max() ?? 0
-            return Level("Staleness of reads", age, unit: "s", measure: "age")
+            var level = Level("Staleness of reads", age, unit: "s", measure: "age")
+            level.alertBound = replicas.clients.first?.maxStalenessSeconds.map { Double($0) }
+            level.alertName = "your limit"
+            return level
         }
         if focus.names.contains("writes") {
             return Level("Writes per second", replicas.clients.reduce(0) { $0 + $1.writeRate })
