@@ -57,6 +57,32 @@ def test_search(learner, assert_accessible):
     link(person, "Start").wait_for()
 
 
+def test_search_ranks_titles_first_and_finds_steps_levels_and_subjects(learner):
+    person = learner()
+
+    def found(query):
+        person.open(f"/?q={query}")
+        return person.page.locator(".lab-cards h3").all_inner_texts()
+
+    assert found("cache")[0] == "Caching"
+    failover = found("failover")
+    titled = [title for title in failover if "failover" in title]
+    assert titled and failover[:len(titled)] == titled and "Elections and lost writes" in failover
+    assert "Your first MongoDB queries" in found("beginner") and "Design a web shop" not in found("beginner")
+    assert "Build a sharded cluster" in found("CLUSTER-BUILD")
+
+
+def test_the_first_screen_has_a_start_and_all_courses(learner, assert_accessible):
+    person = learner(width=1366, height=768)
+    person.open("/")
+    index = person.page.get_by_role("navigation", name="Courses")
+    assert all(person.sees(entry) for entry in [link(person, "Start"), *index.get_by_role("link").all()])
+    assert index.get_by_role("link").first.inner_text() == "Your first MongoDB queries"
+    assert_accessible(person, "The home page")
+    index.get_by_role("link", name="On call").click()
+    link(person, "A disk is filling").wait_for()
+
+
 def test_the_proposed_lab_is_one_that_the_learner_is_ready_for(browser, program):
     labs = {"basics": "", "one": "prerequisites: [shop/basics]\n", "two": "", "three": ""}
     files = {f"shop/{name}": LAB.replace("title: The shop\n", f"title: Lab {name}\n{keys}") for name, keys in labs.items()}

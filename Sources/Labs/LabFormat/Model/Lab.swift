@@ -16,6 +16,8 @@ package struct Lab: Sendable, Hashable {
     /// The language of the text, as a BCP 47 tag such as `de` or `pt-BR`.
     package internal(set) var language: String?
     package internal(set) var tags: [String] = []
+    /// The lab's subject, which the catalogue's search finds.
+    package internal(set) var capability: String?
     package internal(set) var author: String?
     /// The parts of the version in the front matter's `shardlab`.
     package internal(set) var release: [Int]?

@@ -59,8 +59,9 @@ struct LabReader {
         lab.author = fields.text("author")?.text
         lab.scene = fields.text("scene").map(document.findings.reference)
         lab.tags = fields.texts("tags")?.map(\.text) ?? []
-        // These keys are validated, but not shown anywhere.
-        for key in ["capability", "source"] { _ = fields.text(key) }
+        lab.capability = fields.text("capability")?.text
+        // This key is validated, but not shown anywhere.
+        _ = fields.text("source")
         lab.database = fields.text("database")?.text ?? lab.database
         lab.prerequisites = fields.texts("prerequisites")?.map(document.findings.reference) ?? []
         lab.sandbox = fields.dictionary("sandbox")?.compactMap { parameter($0, fields) } ?? []

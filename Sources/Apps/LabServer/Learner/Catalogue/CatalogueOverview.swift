@@ -120,16 +120,13 @@ struct CatalogueOverview {
         return labs.filter { names.contains($0.id) && !$0.isDone }
     }
 
-    /// The labs that have every word of a query. Those with all of them in their title come first.
+    /// The best matches first.
     func labs(matching query: String) -> [ListedLab] {
-        let words = query.lowercased().split { !$0.isLetter && !$0.isNumber }
-        func matches(_ text: String) -> Bool { !words.isEmpty && words.allSatisfy(text.lowercased().contains) }
-        let found = labs.filter { listed in
-            guard let lab = catalogue.labs[listed.id] else { return false }
-            let topics = lab.tags + lab.concepts.map(\.term) + lab.summary.commands.map(\.text)
-            return matches(([lab.id, listed.title, lab.description ?? ""] + topics).joined(separator: " "))
+        let search = LabSearch(query)
+        let ranked = labs.compactMap { listed in
+            catalogue.labs[listed.id].flatMap(search.rank).map { (lab: listed, rank: $0) }
         }
-        return found.filter { matches($0.title) } + found.filter { !matches($0.title) }
+        return ranked.sorted { $0.rank < $1.rank }.map(\.lab)
     }
 
     /// The named course if it has the lab; otherwise the first one that has it, preferably an unfinished one.

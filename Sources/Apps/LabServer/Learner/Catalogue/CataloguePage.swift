@@ -120,19 +120,20 @@ struct CataloguePage {
             """
     }
 
-    /// Labs outside the learner's classes stay available, but in a collapsed section.
+    /// Labs outside the learner's classes stay available, but in a collapsed section. The bundled courses after the
+    /// introductory one are only in the index.
     private var courses: Markup {
-        var (sections, followsPath): (Markup, Bool) = ("", false)
         let isLimited = overview.isLimitedToClasses
         let startsWithPuzzles = isLimited || hasTriedPuzzle
-        let extras: Markup = "\(startsWithPuzzles ? nil : puzzles)\(KeysPage.invitation(for: visitor))"
-        for course in overview.sections where !course.hasOnlyPuzzles {
-            let isPath: Bool = course.course != nil && course.course?.id == overview.catalogue.introductoryCourse
-            sections += section(course, isPath: isPath, isCompact: followsPath)
-            if isPath { sections += extras }
-            followsPath = followsPath || isPath
-        }
-        if !followsPath { sections += extras }
+        let all = overview.sections.filter { !$0.hasOnlyPuzzles }
+        let path = all.firstIndex { $0.course != nil && $0.course?.id == overview.catalogue.introductoryCourse }
+        let shown = all.prefix(path.map { $0 + 1 } ?? all.count)
+        let singleLabs = all.dropFirst(shown.count).filter { $0.course == nil }.flatMap(labs(of:))
+        let sections: Markup = """
+            \(CourseIndex(overview: overview, singleLabs: singleLabs).markup)
+            \(shown.indices.map { section(shown[$0], isPath: $0 == path) })
+            \(startsWithPuzzles ? nil : puzzles)\(KeysPage.invitation(for: visitor))
+            """
         guard isLimited else { return "\(startsWithPuzzles ? puzzles : nil)\(sections)" }
         return """
             \(puzzles)
@@ -152,24 +153,27 @@ struct CataloguePage {
         return PuzzleRow(heading: heading, puzzles: overview.puzzles).markup
     }
 
-    private func section(_ section: CourseSection, isPath: Bool, isCompact: Bool) -> Markup {
-        let course = section.course
+    private func labs(of section: CourseSection) -> [ListedLab] {
         let assigned = overview.classes.filter { $0.labClass.ended == nil }.flatMap(\.labs)
-        let labs = section.labs.map { lab in assigned.first { $0.id == lab.id } ?? lab }
+        return section.labs.map { lab in assigned.first { $0.id == lab.id } ?? lab }
+    }
+
+    private func section(_ section: CourseSection, isPath: Bool) -> Markup {
+        let course = section.course
         let title: Markup =
             course.map { "<a href=\"\(url: $0.pagePath())\"\(Markup.language($0.language))>\($0.title)</a>" }
             ?? "\(section.title)"
         let prose = course.map(overview.prose(of:)) ?? ProseMarkup(file: "")
         let (subtitle, story) = (course?.subtitle ?? "", story(of: course))
         return """
-            <section class="course\(if: isPath, " path")\(if: isCompact, " further")">
+            <section class="course\(if: isPath, " path")">
               <div class="course-head">
                 <h2>\(title)</h2>
                 \(if: !subtitle.isEmpty, "<p class=\"subtitle\">\(prose.inline(subtitle))</p>")
                 \(LabCards.progress(in: section))
               </div>
               \(if: !story.isEmpty, "<p class=\"story\">\(prose.inline(story))</p>")
-              \(LabCards.grid(labs, hasThumbnails: !isCompact))
+              \(LabCards.grid(labs(of: section)))
             </section>
             """
     }

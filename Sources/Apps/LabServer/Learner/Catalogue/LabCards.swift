@@ -6,8 +6,8 @@ import Wording
 /// Labs as cards with a thumbnail, a description and the learner's progress.
 enum LabCards {
     /// Each card has a number, which the catalogue's courses show.
-    static func grid(_ labs: [ListedLab], hasThumbnails: Bool = true) -> Markup {
-        let cards: [Markup] = zip(labs, 1...).map { card($0, number: $1, hasThumbnail: hasThumbnails) }
+    static func grid(_ labs: [ListedLab]) -> Markup {
+        let cards: [Markup] = zip(labs, 1...).map { card($0, number: $1) }
         return "<ol class=\"lab-cards\" role=\"list\">\(cards)</ol>"
     }
 
@@ -47,15 +47,14 @@ enum LabCards {
         "<progress class=\"meter\" value=\"\(value)\" max=\"\(max(total, 1))\" aria-hidden=\"true\"></progress>"
     }
 
-    private static func card(_ lab: ListedLab, number: Int, hasThumbnail: Bool) -> Markup {
-        let thumbnail: Markup = "<img src=\"\(url: lab.thumbnailPath)\" alt=\"\" loading=\"lazy\">"
+    private static func card(_ lab: ListedLab, number: Int) -> Markup {
         let isLocked = !lab.requires.isEmpty
         let title: Markup =
             isLocked ? "\(lab.markedTitle)" : "<a href=\"\(url: lab.address.path())\">\(lab.markedTitle)</a>"
         let prerequisites = listed((isLocked ? lab.requires : lab.buildsOn).map { "\u{201C}\($0)\u{201D}" })
         return """
             <li class="card\(if: isLocked, " locked")">
-              \(if: hasThumbnail, thumbnail)
+              <img src="\(url: lab.thumbnailPath)" alt="" loading="lazy">
               <span class="number" aria-hidden="true">\(number)</span>
               <h3>\(title)</h3>
               \(if: !lab.description.isEmpty, "<p>\(lab.description)</p>")
@@ -75,7 +74,7 @@ enum LabCards {
         return "<p class=\"due\(style)\">\(if: assigned.isExam, "<span class=\"tag on\">Exam</span> ")\(text)</p>"
     }
 
-    private static func tag(_ lab: ListedLab) -> Markup? {
+    static func tag(_ lab: ListedLab) -> Markup? {
         if let grade = lab.assigned?.grade { return "<span class=\"tag grade-remark\">\(grade)</span>" }
         if let skill = lab.skill, lab.assigned == nil || lab.best?.isDone != true {
             guard skill.level != .notTried else { return nil }
