@@ -83,6 +83,23 @@ def test_search_finds_the_section(manual, question, section):
     assert any(hit.startswith(section) for hit in hits[:3]), hits
 
 
+@pytest.mark.parametrize("words, section", [
+    ("insertMany", "shell/collection#insertmany"),
+    ("db.orders.find({ qty: 1 })", "shell/collection#find"),
+    ("db.stats()", "shell/database#stats"),
+    ("traffic.start", "shell/traffic#start"),
+    ("Math.max", "shell/language#mathmax"),
+])
+def test_a_method_is_found_first(program, words, section):
+    assert re.search(r"shardlab docs (\S+)", program.output("docs", words))[1] == section
+
+
+def test_old_names_of_the_shell_reference_lead_to_its_pages(program):
+    assert "shardlab docs shell/traffic" in " ".join(program.output("docs", "reference/Shell#traffic").split())
+    assert program.output("docs", "shell/traffic#start").startswith("start\n")
+    assert program.output("docs", "metrics") == program.output("docs", "reference/Metrics")
+
+
 def test_a_search_text_stays_text(manual, program):
     page = get(manual + "?q=" + quote('"><img src=x>'))
     assert "<img src=x" not in page and "&lt;img src=x&gt;" in page
@@ -91,7 +108,8 @@ def test_a_search_text_stays_text(manual, program):
 
 
 def test_the_command_lists_shows_and_searches(program):
-    assert set(re.findall(r"(?m)^  (\S+)", program.output("docs"))) == PAGES
+    assert set(re.findall(r"(?m)^  (\S+)", program.output("docs"))) == {
+        page for page in PAGES if not page.startswith("shell/")}
     assert program.output("docs", "lab", "format") == program.output("docs", "reference/LabFormat")
     exams = program.output("docs", "assignments#exams")
     assert exams.startswith("Exams\n") and "Dates and extra time" not in exams

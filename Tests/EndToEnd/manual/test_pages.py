@@ -51,7 +51,9 @@ def test_source_paths(page):
 
 def test_index_lists_every_page():
     index = ROOT / "Docs/README.md"
-    assert {file for file, _ in links(index)} >= set(ROOT.glob("Docs/**/*.md")) - {index}
+    listed = {file for page in (index, ROOT / "Docs/reference/Shell.md") for file, _ in links(page)}
+    assert {file for file, _ in links(index)} >= set(ROOT.glob("Docs/*/[A-Z]*.md"))
+    assert listed >= set(ROOT.glob("Docs/**/*.md")) - {index}
 
 
 def test_every_image_is_shown():

@@ -4,12 +4,18 @@ import TestSupport
 import Testing
 
 @Suite struct ReferenceTests {
-    /// With SHARDLAB_WRITE_DOCS=1 it writes the page instead.
+    /// With SHARDLAB_WRITE_DOCS=1 it writes the pages instead.
     @Test func theShellReferenceMatchesTheMethodTables() throws {
-        let file = Checkout.root.appending(path: "Docs/reference/Shell.md")
-        if ProcessInfo.processInfo.environment["SHARDLAB_WRITE_DOCS"] == "1" {
-            try Shell.reference().write(to: file, atomically: true, encoding: .utf8)
+        let pages = [("reference/Shell", Shell.reference())] + NamespacePage.all.map { ("shell/\($0.name)", $0.text) }
+        for (path, text) in pages {
+            let file = Checkout.root.appending(path: "Docs/\(path).md")
+            if ProcessInfo.processInfo.environment["SHARDLAB_WRITE_DOCS"] == "1" {
+                try FileManager.default.createDirectory(
+                    at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+                try text.write(to: file, atomically: true, encoding: .utf8)
+            }
+            #expect(try String(contentsOf: file, encoding: .utf8) == text, "\(path)")
+            #expect(text.split(whereSeparator: \.isWhitespace).count <= 12_000, "\(path)")
         }
-        #expect(try String(contentsOf: file, encoding: .utf8) == Shell.reference())
     }
 }

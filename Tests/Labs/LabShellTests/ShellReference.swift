@@ -6,13 +6,14 @@ import Signatures
 @testable import LabShell
 
 extension Shell {
-    /// Docs/reference/Shell.md: everything that the shell has, from its tables.
+    /// Docs/reference/Shell.md: the language, and an index of the pages in Docs/shell.
     static func reference() -> String {
         var text = """
             # The shell
 
-            Learners, labs and checks use a subset of mongosh's JavaScript. This page is generated from the tables that also drive
-            dispatch, completion and `help()`.
+            Learners, labs and checks use a subset of mongosh's JavaScript. Each namespace below has a page with its methods and
+            their options. To look one up, run `shardlab docs insertMany`, or `help("traffic.start")` in the shell. These pages are
+            generated from the tables that also drive dispatch, completion and `help()`.
 
             Values, functions, loops, templates and destructuring work as in JavaScript. There are no classes, promises (nothing needs
             `await`), modules or labels. Dates are in UTC, and the current time is the sandbox's virtual time. Regular expressions match
@@ -39,10 +40,9 @@ extension Shell {
 
             """
         text +=
-            section("MongoDB", databaseTables) + section("The sandbox", sandboxTables, introduction: resultsNote)
-            + commandLineSection
-            + scenarioSection
-            + section("The language", languageTables)
+            index("MongoDB", NamespacePage.database)
+            + index("The sandbox", NamespacePage.sandbox, introduction: resultsNote)
+            + commandLineSection + scenarioSection + index("The language", [NamespacePage.language])
         while text.hasSuffix("\n\n") { text.removeLast() }
         return text
     }
@@ -121,63 +121,7 @@ extension Shell {
         }
     }
 
-    private static func section(_ title: String, _ tables: [MemberTable], introduction: String = "") -> String {
-        "## \(title)\n\n" + introduction + tables.map(table).joined()
-    }
-
-    private static func table(_ table: MemberTable) -> String {
-        var text = "### \(table.name == "global" ? "Functions" : table.name)\n\n\(table.summary).\n\n"
-        let rows = (table.constructor.map { [$0] } ?? []) + table.methods
-        guard !rows.isEmpty else { return text }
-        text += "| member | effect | what it does |\n|---|---|---|\n"
-        for method in rows {
-            let example = method.example.isEmpty ? "" : " `\(escaped(method.example))`"
-            text +=
-                "| `\(escaped(method.signature))` | \(method.isProperty ? "property" : method.effect.rawValue) | \(escaped(method.summary))\(example) |\n"
-        }
-        for method in rows where !method.fields.isEmpty {
-            text += "\nResult of `\(method.name)`:\n\n| field | what it is |\n|---|---|\n"
-            for (name, summary) in method.fields { text += "| `\(name)` | \(summary) |\n" }
-        }
-        return text + "\n" + OptionGroup.groups(of: rows).map(options).joined()
-    }
-
-    private static func options(_ group: OptionGroup) -> String {
-        let beside = group.includes.map { ", in addition to those of `\($0)`" } ?? ""
-        return "Options of \(group.methods.map { "`\($0)`" }.joined(separator: ", "))\(beside):\n\n"
-            + "| option | what it is |\n|---|---|\n"
-            + group.options.listed.map { "| `\(escaped($0.name))` | \(escaped($0.text)) |\n" }.joined() + "\n"
-    }
-
-    private static func escaped(_ text: String) -> String {
-        text.split(separator: "|", omittingEmptySubsequences: false).joined(separator: "\\|")
-    }
-}
-
-/// Options that several methods of a table share, so that the reference lists them once.
-struct OptionGroup {
-    var methods: [String]
-    /// The method whose options these methods also accept. `options` holds only the additional ones.
-    let includes: String?
-    let options: [MethodOption]
-    private let names: [String]
-
-    static func groups(of methods: [Method]) -> [OptionGroup] {
-        var groups: [OptionGroup] = []
-        for method in methods {
-            for options in method.parameters.compactMap(\.options) {
-                let names = options.map(\.name)
-                if let known = groups.firstIndex(where: { $0.names == names }) {
-                    groups[known].methods.append(method.name)
-                    continue
-                }
-                let included = groups.first { $0.includes == nil && Set($0.names).isSubset(of: names) }
-                groups.append(
-                    OptionGroup(
-                        methods: [method.name], includes: included?.methods.first,
-                        options: options.filter { included?.names.contains($0.name) != true }, names: names))
-            }
-        }
-        return groups
+    private static func index(_ title: String, _ pages: [NamespacePage], introduction: String = "") -> String {
+        "## \(title)\n\n" + introduction + pages.map(\.indexEntries).joined()
     }
 }

@@ -243,7 +243,7 @@ import Testing
     /// Help and the reference show every option that a method accepts: an undeclared one is refused, and reading one in
     /// code is an assertion failure.
     @Test func everyPlatformMethodIsExplainedWithItsOptions() {
-        let reference = Shell.reference()
+        let reference = NamespacePage.sandbox.map(\.text).joined()
         var bench = Bench()
         for namespace in Platform.namespaces {
             let members = Set(Shell.vocabulary.members(of: namespace.name))

@@ -22,9 +22,18 @@ package enum Manual {
 
     package static var entries: [Entry] { contents.flatMap(\.entries) }
 
-    /// The only page with this id, file name or title, in any letter case.
+    /// A page for each namespace of the shell. The contents list only their index, `reference/Shell`.
+    static let shellPages: [Entry] = BundledFiles.paths.filter { $0.hasPrefix("Docs/" + shellFolder) }.map { path in
+        let id = path.dropFirst("Docs/".count).dropLast(".md".count)
+        return Entry(id: String(id), title: String(id.dropFirst(shellFolder.count)))
+    }
+
+    static let shellFolder: String = "shell/"
+
+    /// The only page with this id, file name or title, in any letter case. A page of the shell needs its id.
     package static func entry(named name: String) -> Entry? {
         let wanted = String(name.lowercased().trimmingPrefix("docs/")).replacing(".md", with: "")
+        if let page = shellPages.first(where: { $0.id == wanted }) { return page }
         let found = entries.filter {
             "/\($0.id)".lowercased().hasSuffix("/" + wanted) || $0.title.lowercased() == wanted
         }

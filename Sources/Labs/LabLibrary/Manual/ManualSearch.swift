@@ -64,21 +64,16 @@ package enum ManualSearch {
         "internals/", "operate/Upgrading#", "reference/Models#", "reference/Scenes#", "reference/Shell#",
     ]
     private static let documents: [Document] = Manual.entries.flatMap(Manual.sections).map(Document.init)
+    /// These are too many and too short to count in a word's rarity.
+    private static let methods: [Document] = Manual.shellPages.flatMap(Manual.sections).map(Document.init)
 
     package static func hits(for query: String) -> [Hit] {
         let wanted = terms(in: query).prefix(maxTerms).map(alternatives)
-        let scored = documents.map { document in
+        let scored = (documents + methods).map { document in
             let matches = wanted.compactMap { $0.map { $0.value * document.weight(of: $0.key) }.max() }
                 .filter { $0 > 0 }
-            // A definition answers only a query that is mostly its term.
-            let shared = wanted.count { !document.titleTerms.isDisjoint(with: $0.keys) }
-            let isDefined = shared * 2 > wanted.count && shared * 2 > document.titleTerms.count
-            let isSpecialist = specialistPaths.contains { document.section.path.hasPrefix($0) }
-            let priority =
-                document.section.page.id == Manual.termsPage ? (isDefined ? 1.3 : 0.7) : isSpecialist ? 0.6 : 1
-            return (
-                section: document.section, score: matches.reduce(0, +) * Double(matches.count).squareRoot() * priority
-            )
+            let score = matches.reduce(0, +) * Double(matches.count).squareRoot()
+            return (section: document.section, score: score * priority(of: document, for: query, wanted))
         }
         return scored.filter { $0.score > 0 }.sorted { $0.score > $1.score }.prefix(maxHits).map { section, _ in
             let passages = section.blocks.flatMap(\.passages).map { text in
@@ -91,6 +86,17 @@ package enum ManualSearch {
                 section: section,
                 excerpt: best.count > maxExcerptLength ? best.prefix(maxExcerptLength) + "\u{2026}" : best)
         }
+    }
+
+    private static func priority(of document: Document, for query: String, _ wanted: [[String: Double]]) -> Double {
+        let section = document.section
+        if section.page.id.hasPrefix(Manual.shellFolder) { return section.isMethod(calledBy: query) ? 100 : 0.45 }
+        guard section.page.id == Manual.termsPage else {
+            return specialistPaths.contains(where: section.path.hasPrefix) ? 0.6 : 1
+        }
+        // A definition answers only a query that is mostly its term.
+        let shared = wanted.count { !document.titleTerms.isDisjoint(with: $0.keys) }
+        return shared * 2 > wanted.count && shared * 2 > document.titleTerms.count ? 1.3 : 0.7
     }
 
     /// The weights of a term and its synonyms. The reader's own word counts most.
@@ -134,6 +140,18 @@ package enum ManualSearch {
             stem.removeLast()
         }
         return stem.hasSuffix("y") ? "\(stem.dropLast())i" : String(stem)
+    }
+}
+
+extension ManualSection {
+    /// Whether a query is code that names this method, such as `insertMany`, `sh.status` or `db.orders.find()`.
+    /// A plain word, such as "hint", is more likely to be a topic.
+    fileprivate func isMethod(calledBy query: String) -> Bool {
+        let path = query.prefix { $0 != "(" }.split(separator: ".")
+        guard let name = path.last, title.plainText.split(separator: ".").last == name else { return false }
+        guard path.count > 1 else { return query.dropFirst().contains { $0.isUppercase || $0 == "(" } }
+        if path[0] == "db" { return page.title == (path.count == 2 ? "database" : "collection") }
+        return page.title == path[0] || title.plainText == path.joined(separator: ".")
     }
 }
 
