@@ -220,6 +220,35 @@ def test_a_steps_link_works_in_another_sites_frame(browser, author, address):
     assert not person.faults
 
 
+@pytest.mark.parametrize(("permissions", "text"), [
+    ("allow-scripts allow-same-origin", "Add allow-forms"),
+    ("allow-scripts allow-same-origin allow-forms", "Plan the hour"),
+], ids=["without forms", "with forms"])
+def test_a_sandboxed_frame_needs_forms(browser, author, address, permissions, text):
+    (author.folder / "sandboxed.html").write_text(f'<iframe src="site/" sandbox="{permissions}"></iframe>')
+    person = browser.person(cards=True, address=address, thumbnails=True)
+    person.open("/sandboxed.html")
+    expect(person.page.frame_locator("iframe").locator("#failure, #step")).to_contain_text(text, use_inner_text=True)
+    person.faults.clear()
+
+
+@pytest.mark.parametrize("target", ["#main-button", ".steps li:last-child a"], ids=["button", "link"])
+def test_an_open_page_asks_for_a_reload_after_another_export(browser, program, target):
+    lab = "---\ntitle: Sums\n---\n" + "".join(f"\n## Step {n}\n\n```quiz\nask: Sum?\ntext: one\n```\n" for n in "ab")
+    write_lab(program.folder, lab)
+    program.output(*RECORD, "site")
+    with serve_files(program.folder / "site") as address:
+        visitor = RecordingVisitor(browser, address)
+        visitor.open("/")
+        write_lab(program.folder, lab.replace("Sum?", "Total?"))
+        program.output(*RECORD, "site")
+        visitor.page.locator(target).click()
+        expect(visitor.page.locator("#status")).to_have_text("This recording has been updated. Reload the page.")
+        visitor.person.faults.clear()
+        visitor.page.reload()
+        expect(visitor.person.card).to_contain_text("Total?")
+
+
 def test_a_files_blanks_cannot_be_edited(browser, program):
     write_lab(program.folder, "---\ntitle: A file\n---\n\n## Fill it in\n\n```fill a.conf\nw = {{majority | most}}\n```\n")
     assert "card 1, a file's blanks" in program.output(*RECORD, "site")

@@ -5,7 +5,7 @@ import { entries, fragmentOf, viewName } from './recorded-states.js'
 const MAX_NUMBERED_STEPS = 10
 const UNANSWERED = [
   '#guide, a.edit, .exercise, .onward, .editor-buttons :is(button, kbd), [value=fill]',
-  '#scene-chooser, #controls .try .dim, .late',
+  '#scene-chooser, #controls .try .dim, .late, .discards',
 ].join()
 const NO_TYPING = 'This is a recording, so you cannot type commands.'
 

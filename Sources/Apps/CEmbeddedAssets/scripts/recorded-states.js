@@ -9,8 +9,12 @@ export const fragmentOf = (entry) => `#${entry.lab}:${entry.number}`
 const download = fetch.bind(window)
 const loaded = new Map()
 
+/** A later export has replaced the files that this page knows. */
+export class OutdatedError extends Error {}
+
 async function read(name) {
   const response = await download(new URL(`data/${name}.gz`, import.meta.url))
+  if (response.status === 404) throw new OutdatedError(`The recording no longer has ${response.url}.`)
   if (!response.ok) throw new Error(`The recording lacks ${response.url}.`)
   const bytes = new Uint8Array(await response.arrayBuffer())
   // Some hosts declare the compression, and the browser has then undone it.

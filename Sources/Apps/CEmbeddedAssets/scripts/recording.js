@@ -2,11 +2,14 @@
 // The fragment has the position, as in `#topic/name:2/17` for state 17 of step 2.
 import { closeMenu } from './menu.js'
 import { adapt, followPage } from './recorded-page.js'
-import { entries, fragmentOf, Position, viewName } from './recorded-states.js'
+import { entries, fragmentOf, OutdatedError, Position, viewName } from './recorded-states.js'
 
 const CLOSING = '#install'
 const STARTED_AGAIN = 'In this recording, each new action starts again from the beginning of the card.'
 const REJOINED = 'The recording continues from the lab’s own solution.'
+const OUTDATED = 'This recording has been updated. Reload the page.'
+const UNREACHABLE = 'The recording could not be loaded. Check your connection, and try again.'
+const NO_FORMS = 'The frame around it blocks forms. Add allow-forms to the sandbox attribute of the iframe.'
 
 let position = null
 // The page starts its cards afresh when this changes, even for the same step number.
@@ -86,6 +89,8 @@ async function answer(address, { method, body } = {}) {
   return html(await pageOf(position, { view }))
 }
 
+const explain = (error) => (error instanceof OutdatedError ? OUTDATED : UNREACHABLE)
+
 function updateAddress() {
   if (location.hash !== CLOSING) history.replaceState(null, '', location.pathname + position.fragment)
 }
@@ -102,22 +107,40 @@ async function followFragment() {
   document.dispatchEvent(new Event('refresh'))
 }
 
-/** Returns what the page shows: 'playing' or 'closing'. */
+// Every action is a form, and a sandboxed frame drops its submission without an error.
+function allowsForms() {
+  const form = document.body.appendChild(document.createElement('form'))
+  let isAllowed = false
+  form.addEventListener('submit', (event) => {
+    event.preventDefault()
+    isAllowed = true
+  })
+  form.requestSubmit()
+  form.remove()
+  return isAllowed
+}
+
+/** Returns what the page shows: 'playing', 'closing' or 'failed'. */
 export async function start() {
   if (location.hash === CLOSING) {
     addEventListener('hashchange', () => location.reload())
     return 'closing'
+  }
+  if (!allowsForms()) {
+    document.querySelector('#failure p').textContent = NO_FORMS
+    return 'failed'
   }
   position = await (linkedPosition() ?? Position.load(entries[0], 0))
   const page = await pageOf(position)
   updateAddress()
   document.title = page.title
   document.body.replaceWith(page.body)
-  window.fetch = answer
+  window.fetch = (...request) => answer(...request).catch((error) => refusal(explain(error)))
   await Promise.all([import('./site.js'), import('./lab.js')])
   await import('./demo.js')
   followPage(() => position)
-  addEventListener('hashchange', followFragment)
+  const { setStatus } = await import('./status.js')
+  addEventListener('hashchange', () => followFragment().catch((error) => setStatus(explain(error))))
   // The page's scripts set the address after this event.
   document.addEventListener('page:update', () => setTimeout(updateAddress))
   return 'playing'
