@@ -34,7 +34,7 @@ REQUIRED_SWIFT_TESTS = [
 REQUIRED_IN_FOLDER = {
     "browser": [
         "test_first_step.py", "test_dashboard.py", "test_privacy.py", "test_exam_release.py",
-        "test_answers_that_nobody_saved"],
+        "test_answers_that_nobody_saved", r"test_tour\.py::test_(the_lab|a_visitor)"],
     "release": ["NEWEST", "test_grades.py", "test_hosts.py", "test_work_continues_with_the_other_program"],
     "lti": ["NEWEST", "test_refusals.py", "test_grade_rises_with_each_step", "test_manual_grade"],
     "stores": ["test_commands.py"],

@@ -14,7 +14,29 @@ concurrency:
   cancel-in-progress: false
 
 jobs:
+  # It fails at once if Pages is switched off.
+  addresses:
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: read
+      pages: read
+    outputs:
+      site: ${{ steps.pages.outputs.base_url }}
+      wheel: ${{ steps.release.outputs.wheel }}
+    steps:
+      - uses: actions/configure-pages@45bfe0192ca1faeb007ade9deae92b16b8254a0d # v6.0.0
+        id: pages
+      # Without a published release, the site explains how to build from source.
+      - run: |
+          wheel=$(gh release view --json assets --jq 'first(.assets[].url | select(endswith(".whl")))') || wheel=
+          echo "wheel=$wheel" >>"$GITHUB_OUTPUT"
+        id: release
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+
   build:
+    needs: addresses
     runs-on: ubuntu-24.04
     container: swift:6.3.1-bookworm
     timeout-minutes: 60
@@ -24,9 +46,13 @@ jobs:
           persist-credentials: false
       # In a container, the checkout belongs to another user.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: apt-get update && apt-get install -y --no-install-recommends make
+      - run: apt-get update && apt-get install -y --no-install-recommends make python3
       - run: make site
-      - uses: actions/upload-pages-artifact@7b1f4a764d45c48632c6b24a0339c27f5614fb0b # v4.0.0
+        env:
+          SOURCE_URL: ${{ github.server_url }}/${{ github.repository }}
+          SITE_URL: ${{ needs.addresses.outputs.site }}
+          WHEEL_URL: ${{ needs.addresses.outputs.wheel }}
+      - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:
           path: .build/site
 
@@ -40,5 +66,5 @@ jobs:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
-      - uses: actions/deploy-pages@d6db90164ac5ed86f2b6aed7e0febac5b3c0c03e # v4.0.5
+      - uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0
         id: deployment

@@ -116,7 +116,7 @@ class RecordingVisitor:
     def act_in_scene(self, some) -> None:
         """Each action is taken back, so that the next one starts from the same picture."""
         back = self.person.button("Back")
-        for part in some(self.page.locator("#scene .part[href]")):
+        for part in some(self.page.locator("#scene .part[href]:visible")):
             self.press(part)
             entries = self.page.locator(".part-menu.open button")
             if entries.count():

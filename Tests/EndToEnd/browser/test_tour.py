@@ -1,6 +1,7 @@
-"""The website's tour, played from a subfolder of a plain file server."""
+"""The website and its tour, played from a subfolder of a plain file server."""
 
 import gzip
+import re
 import subprocess
 from dataclasses import dataclass
 from pathlib import Path
@@ -8,7 +9,6 @@ from urllib.parse import urlsplit
 
 import pytest
 from playwright.sync_api import expect
-from support.first_lab import LAB_ID
 from support.paths import ROOT
 from support.program import Program
 from support.static import serve_files
@@ -16,9 +16,12 @@ from support.static import serve_files
 from .pointer import drag
 from .recorded import LAPTOP, PHONE, RecordingVisitor
 
+LAB = ROOT / ".ci/site/tour.md"
 FRONT = "/shardlab/"
-TOUR = f"{FRONT}tour/"
-SCREENS = pytest.mark.parametrize("screen", [LAPTOP, PHONE], ids=["laptop", "phone"])
+ENDING = f"{FRONT}tour/#install"
+SOURCE = "https://example.org/owner/shardlab"
+WHEEL = f"{SOURCE}/releases/download/1.0.0/shardlab-1.0.0.whl"
+SITE = "https://example.org/shardlab"
 
 
 @dataclass
@@ -28,114 +31,118 @@ class Website:
     report: str
 
 
-def build(program_path, folder, *steps):
-    environment = Program(program_path, folder).environment()
-    # They would draw every scene twice.
-    del environment["SHARDLAB_ASSERTIONS"]
-    command = [ROOT / ".ci/site/build", program_path, folder / FRONT.strip("/"), *steps]
-    report = subprocess.run(command, env=environment, cwd=folder, capture_output=True, text=True, check=True).stdout
+def build(program_path, folder, **addresses):
+    # The assertions would draw every scene twice.
+    environment = Program(program_path, folder).environment({"SHARDLAB_ASSERTIONS": "", **addresses})
+    command = [ROOT / ".ci/site/build", program_path, folder / FRONT.strip("/")]
+    return subprocess.run(command, env=environment, cwd=folder, capture_output=True, text=True, check=True).stdout
+
+
+@pytest.fixture(scope="module")
+def website(program_path, tmp_path_factory):
+    folder = tmp_path_factory.mktemp("tour")
+    report = build(program_path, folder, SOURCE_URL=SOURCE, SITE_URL=SITE, WHEEL_URL=WHEEL)
     with serve_files(folder) as address:
         yield Website(folder, address, report)
-
-
-@pytest.fixture(scope="module")
-def first_step(program_path, tmp_path_factory):
-    yield from build(program_path, tmp_path_factory.mktemp("first"), f"{LAB_ID}:1")
-
-
-@pytest.fixture(scope="module")
-def whole_tour(program_path, tmp_path_factory):
-    yield from build(program_path, tmp_path_factory.mktemp("tour"))
 
 
 def arrive(browser, website, **options):
     visitor = RecordingVisitor(browser, website.address, **options)
     visitor.person.open(FRONT)
-    start = visitor.page.get_by_role("link", name="Rescue the server")
+    start = visitor.page.get_by_role("link", name="Start the tour")
     assert visitor.person.sees(start)
     start.click()
     visitor.wait_for_page()
     return visitor
 
 
-def reach_task(visitor):
-    while visitor.person.card.get_attribute("data-kind") != "task":
-        visitor.go_on()
+def finish_step(visitor, number):
+    visitor.go_on()
+    expect(visitor.page.locator("#debrief")).to_contain_text(f"Step {number} passed")
+    visitor.page.locator("#main-button").press("Enter")
 
 
-def test_the_first_screen_is_small_and_accessible(browser, first_step, assert_accessible):
-    visitor = arrive(browser, first_step)
-    assert all(url.startswith(first_step.address + FRONT) for url in visitor.requests)
-    files = {first_step.folder / urlsplit(url).path.lstrip("/") for url in visitor.requests}
+@pytest.mark.parametrize("command", [["lint"], ["test", "--strict", "--seeds", "3"]], ids=["lint", "test"])
+def test_the_lab_has_no_findings(program, command):
+    result = program.run(*command, LAB)
+    assert result.returncode == 0
+    assert "warning" not in (result.stdout + result.stderr).lower()
+
+
+def test_a_visitor_solves_the_tour(browser, website):
+    visitor = RecordingVisitor(browser, website.address)
+    page = visitor.page
+    visitor.person.open(FRONT)
+    drag(visitor.person, ".orders i:first-child", "a.orders")
+    visitor.wait_for_page()
+
+    visitor.press(visitor.part("Split before Ivy"))
+    drag(visitor.person, '#scene a[aria-label^="Chunk from Ivy"]', "#s-shard-02")
+    expect(page.locator("#task-count")).to_have_text("1 of 1 done")
+    finish_step(visitor, 1)
+
+    expect(page.locator("#scene")).to_contain_text("the user gives up after 2 s")
+    visitor.go_on()
+    visitor.try_settings(timeout=0.3)
+    expect(page.locator("#tries")).to_contain_text("Too short")
+    visitor.try_settings(timeout=1.2)
+    expect(page.locator("#scene")).to_contain_text("your timeout: 1.2 s")
+    finish_step(visitor, 2)
+
+    visitor.press(page.locator("#s-shard-01-a"))
+    visitor.press(page.get_by_role("button", name="Kill it"))
+    expect(page.locator("#scene")).to_contain_text("won 2 votes")
+    visitor.go_on()
+    assert "Undo" not in visitor.person.card.inner_text()
+    visitor.try_settings(servers=4)
+    expect(page.locator("#scene")).to_contain_text("No primary")
+    visitor.try_settings(servers=5)
+    finish_step(visitor, 3)
+
+    expect(page.get_by_role("link", name="Source on GitHub")).to_have_attribute("href", SOURCE)
+    expect(page.get_by_text(f"pipx install {WHEEL}")).to_be_visible()
+    assert page.locator(".labs img").count() == 6
+    for picture in page.locator(".labs img").all():
+        picture.scroll_into_view_if_needed()
+        expect(picture).not_to_have_js_property("naturalWidth", 0)
+
+
+def test_is_small_and_needs_no_typing(browser, website):
+    assert "typing" not in website.report
+    assert "Left out" not in website.report
+    assert sum(file.stat().st_size for file in website.folder.rglob("*") if file.is_file()) <= 5_000_000
+    visitor = arrive(browser, website)
+    assert all(url.startswith(website.address + FRONT) for url in visitor.requests)
+    files = {website.folder / urlsplit(url).path.lstrip("/") for url in visitor.requests}
     contents = [(file / "index.html" if file.is_dir() else file).read_bytes() for file in files]
     assert sum(len(gzip.compress(content)) for content in contents) <= 150_000
+
+
+def test_is_accessible(browser, website, assert_accessible):
+    visitor = arrive(browser, website)
     assert_accessible(visitor.person, "The tour")
-    for path in (FRONT, f"{TOUR}#install"):
+    for path in (FRONT, ENDING):
         visitor.person.open(path)
         visitor.page.get_by_role("heading", level=1).wait_for()
         assert_accessible(visitor.person, path)
-    expect(visitor.page.locator("#about > .recap")).to_be_visible()
 
 
-def test_a_typical_mistake_says_how_to_undo_it(browser, first_step):
-    visitor = arrive(browser, first_step)
-    reach_task(visitor)
-    state = visitor.state
-    menu = visitor.page.locator("#mistakes")
-    mistake = menu.get_by_text("sharded by order number")
-    visitor.press(menu.locator("summary"))
-    mistake.press("Escape")
-    expect(mistake).to_be_hidden()
-    visitor.press(menu.locator("summary"))
-    visitor.press(mistake)
-    expect(visitor.page.locator("#notice")).to_contain_text("Press Back to undo it.")
-    visitor.press(visitor.person.button("Back"))
-    assert visitor.state == state
+@pytest.mark.parametrize("page", ["index.html", "tour/index.html"])
+def test_a_shared_link_has_a_picture(website, page):
+    folder = website.folder / FRONT.strip("/")
+    picture = re.search(r'property="og:image" content="(.*?)"', (folder / page).read_text())[1]
+    assert (folder / picture.removeprefix(f"{SITE}/")).is_file()
 
 
-@SCREENS
-def test_walks_the_first_step(browser, first_step, screen, rng, sample):
-    arrive(browser, first_step, **screen).walk(rng, per_card=sample(1, None))
+def test_names_no_address_or_package_that_it_was_not_given(program_path, tmp_path):
+    build(program_path, tmp_path)
+    text = "".join(file.read_text() for file in tmp_path.rglob("*.html"))
+    assert set(re.findall(r"https?://([\w.]+)", text)) <= {"localhost", "www.swift.org", "www.w3.org"}
+    assert "pip" not in text
+    build_time = re.search(r"takes \d+ to \d+ minutes on two cores", text)[0]
+    assert f"The quick build {build_time}" in (ROOT / "Docs/operate/Installing.md").read_text()
 
 
-def test_a_split_and_a_move_look_as_on_a_server(browser, first_step, site):
-    # A live demo has only the narrow scenes.
-    recorded, live = (RecordingVisitor(browser, host.address, **PHONE) for host in (first_step, site))
-    live.page.request.post("/name", form={"name": "Visitor"})
-    recorded.open(TOUR)
-    live.open(f"/labs/{LAB_ID}?mode=demo&seed=1")
-    for action in (reach_task, lambda visitor: visitor.divide("Gus")):
-        action(recorded)
-        action(live)
-        assert recorded.state == live.state
-    assert "83" in recorded.page.locator("#task-list").inner_text()
-
-
-def test_the_visitors_own_solution_stays_after_a_reload(browser, first_step):
-    visitor = arrive(browser, first_step)
-    reach_task(visitor)
-    visitor.divide("Gus")
-    visitor.press(visitor.part("Split before Ivy"))
-    assert "starts again" in visitor.person.status
-    # The lab's solution moves the other chunk.
-    drag(visitor.person, '#scene a[aria-label^="Chunk before Ivy"]', "#s-shard-02")
-    expect(visitor.page.locator("#task-count")).to_have_text("1 of 1 done")
-    visitor.go_on()
-    visitor.press(visitor.person.button("Run line 2"))
-    expect(visitor.page.locator("#entries")).to_contain_text("MinKey")
-    state = visitor.state
-    visitor.page.reload()
-    visitor.wait_for_page()
-    assert visitor.state == state
-
-
-@pytest.mark.rotating
-def test_the_tour_is_small_and_needs_no_typing(whole_tour):
-    assert "typing" not in whole_tour.report
-    assert sum(file.stat().st_size for file in whole_tour.folder.rglob("*") if file.is_file()) <= 15_000_000
-
-
-@pytest.mark.full
-@SCREENS
-def test_walks_the_whole_tour(browser, whole_tour, screen, rng):
-    arrive(browser, whole_tour, **screen).walk(rng, per_card=None)
+@pytest.mark.parametrize("screen", [LAPTOP, PHONE], ids=["laptop", "phone"])
+def test_walks_the_tour(browser, website, screen, rng, sample):
+    arrive(browser, website, **screen).walk(rng, per_card=sample(1, None))

@@ -312,8 +312,9 @@ def test_docs_and_workflow_agree_with_the_scripts(machine):
     for target in ("serve", "build"):
         assert machine.make(target).partition(". ")[0] in installing
     assert f"Swift {SUPPORTED}" in (ROOT / "README.md").read_text()
-    for workflow in ("pages", "release", "test"):
-        assert f"container: swift:{SUPPORTED}." in (ROOT / f".github/workflows/{workflow}.yml").read_text()
+    for workflow in ("pages", "release", "test", "weekly"):
+        assert f": swift:{SUPPORTED}." in (ROOT / f".github/workflows/{workflow}.yml").read_text()
+    assert f'"swift:{SUPPORTED}.' in (ROOT / ".ci/site/build").read_text()
     for linter in ("biome", "oxlint"):
         version = re.search(rf"{linter}=(\S+)", (ROOT / ".ci/setup").read_text())[1]
         assert f"{linter}@{version}" in (ROOT / ".github/workflows/test.yml").read_text()
