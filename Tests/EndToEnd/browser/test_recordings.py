@@ -158,6 +158,19 @@ def test_replaces_only_its_own_files(program):
 
 
 @pytest.mark.parametrize("arguments", [["shop/first:2", "--playable"], ["shop/first"]])
+def test_a_first_export_keeps_the_files_of_a_new_repository(program, arguments):
+    write(program.folder)
+    files = {"CNAME": b"labs.example.org", "README.md": b"# Labs"}
+    site = program.folder / "site"
+    site.mkdir()
+    for name, content in files.items():
+        (site / name).write_bytes(content)
+    program.output("export", *arguments)
+    assert (site / "index.html").exists()
+    assert files.items() <= contents(site).items()
+
+
+@pytest.mark.parametrize("arguments", [["shop/first:2", "--playable"], ["shop/first"]])
 def test_an_interrupted_export_leaves_nothing_to_publish(program, arguments):
     write(program.folder)
     site = program.folder / "site"
