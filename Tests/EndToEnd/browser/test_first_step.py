@@ -38,6 +38,10 @@ def test_splitting_and_dragging_relieves_the_server(learner, screenshot, is_phon
     (drag_with_finger if is_phone else drag)(person, "#scene .tile:has-text('Kim')", "#s-shard-02")
     page.locator("#task-check-1.holds").wait_for()
     assert not page.locator("#caption.failure").count()
+    # A click on one of its tiles counts as a click on the shard.
+    (page.touchscreen.tap if is_phone else page.mouse.click)(**centre(person, "#scene .tile:has-text('Kim')"))
+    page.get_by_text("Your prediction: shard-02").first.wait_for(state="attached")
+    assert not page.locator(".part-menu.open").count()
     screenshot(person, f"first-step-{'phone' if is_phone else 'laptop'}")
     assert page.locator("#scene > svg").evaluate(TEXT_PROBLEMS) == []
     assert not findings(person) + person.faults

@@ -89,7 +89,7 @@ def test_a_clicker_presents_the_first_lab(learner, screenshot):
     order = ["insertedId", "Which shards does the router ask", "Find out who bought", "product goes to both"]
     places = [next(index for index, text in enumerate(texts) if words in text) for words in order]
     assert places == sorted(set(places))
-    assert 'cluster.where("shop.reviews")' in shell
+    assert 'sh.shardCollection("shop.reviews"' in shell
     with person.page.expect_navigation(url="**/finish*"):
         for _ in range(3):
             person.page.keyboard.press("PageDown")

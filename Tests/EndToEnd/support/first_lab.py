@@ -61,24 +61,31 @@ class Player:
         self.follow_requests()
 
     def follow_requests(self) -> None:
+        self.fill(self.reach(self.person.page.locator("#question-1")).get_by_role("textbox"), "shard-02")
+        self.submit(1)
         self.run_lines(2, 3)
-        self.predict(1, "Both shards")
+        self.predict(2, "Both shards")
         self.run_lines(4)
-        self.choose(2, "orders for tea")
+        self.choose(3, "orders for tea")
 
     def add_shards(self) -> None:
         self.predict(1, "None")
-        self.run_lines(1, 2, 3, 4)
-        self.choose(2, "the gap was tiny")
-        self.run('sh.addShard("shard-04")')
-        self.run('wait("5m")')
-        question = self.reach(self.person.page.locator("#question-3"))
+        self.click("Add a shard", "Add this shard")
+        self.reach(self.person.page.get_by_role("heading", name="Give it some orders"))
+        self.press(self.part("Chunk from 5000"))
+        self.press(self.person.page.get_by_role("button", name="Move its first part to shard-03"))
+        self.predict(2, "slower first")
+        self.click("Balancer, off", "Start the balancer")
+        self.reach(self.person.page.get_by_role("heading", name="Make room for a peak"))
+        self.click("Add a shard", "Add this shard")
+        self.run('wait("2m")')
+        self.choose(3, "the gap was tiny")
+        question = self.reach(self.person.page.locator("#question-4"))
         growth = int(re.search(r"load by (\d+)", question.inner_text())[1])
         self.fill(question.get_by_role("textbox"), str(math.ceil(4 * 60 * growth / 70)))
-        self.answer(3)
+        self.answer(4)
 
     def fix_slowdown(self) -> None:
-        self.run_lines(1)
         self.choose(1, "only orders")
         self.run('sh.shardCollection("shop.reviews", { product: 1 })')
         for shard, product in (("shard-04", "Vase"), ("shard-03", "Pen"), ("shard-02", "K")):
@@ -90,11 +97,14 @@ class Player:
         self.person.wait_for_present()
         return self.person.page.locator(f'#scene a[aria-label^="{name}"]')
 
-    def split(self, customer: str) -> None:
-        """Only a page without scripts shows a menu first."""
-        self.press(self.part(f"Split before {customer}"))
+    def click(self, part: str, entry: str) -> None:
+        """Runs a part's only command. Only a page without scripts shows a menu first."""
+        self.press(self.part(part))
         if self.person.page.evaluate("matchMedia('(scripting: none)').matches"):
-            self.press(self.person.page.get_by_role("button", name=f"Split before {customer}"))
+            self.press(self.person.page.get_by_role("button", name=entry))
+
+    def split(self, customer: str) -> None:
+        self.click(f"Split before {customer}", f"Split before {customer}")
 
     def move(self, first_customer: str, shard: str) -> None:
         self.press(self.part(f"Chunk from {first_customer}"))

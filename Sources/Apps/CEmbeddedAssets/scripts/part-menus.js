@@ -37,9 +37,9 @@ function focusNeighbour(selector, container, step) {
   all.at((all.indexOf(document.activeElement) + step) % all.length).focus()
 }
 
-// A prediction that links to `answer` takes the name of the shard that is clicked, even through one of its chunks.
+// A prediction whose card links to `answer` takes the name of the shard that is clicked, even through one of its chunks.
 function answer({ target, clientX, clientY }) {
-  const field = document.querySelector('[aria-current=step] [data-predict]:has([data-spotlight~=answer]) [name=value]')
+  const field = document.querySelector('[aria-current=step]:has([data-spotlight~=answer]) [data-predict] [name=value]')
   const shapes = field && target.closest('#scene') ? document.elementsFromPoint(clientX, clientY) : []
   const shard = shapes.map((shape) => shape.closest('[data-part~=answer]')).find(Boolean)
   if (!shard) return false

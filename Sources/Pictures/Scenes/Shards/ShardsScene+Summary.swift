@@ -22,6 +22,7 @@ extension ShardsScene {
         if tileText?.markedValue != nil { return true }
         if probe?.lastError != nil { return true }
         guard hosts == nil, !data.shards.isEmpty, trouble == nil else { return false }
+        if tiles?.blockBytes != nil { return data.shards.indices.contains(where: isOverloaded) }
         return work?.overload != nil && (request == nil || typicalQuery != nil)
     }
 

@@ -221,7 +221,7 @@ package struct ShardsScene: Scene {
     func isOverloaded(shard index: Int) -> Bool {
         guard let work else { return false }
         let name = data.shards[index].name
-        return work.overloaded.contains(name) || tiles?.blockBytes != nil && work.cpu[name] ?? 0 >= 0.995
+        return work.overloaded.contains(name) || tiles?.blockBytes != nil && work.cpu[name] ?? 0 >= 0.97
     }
 
     /// The new documents of the shell's last insert, or else of the load's last batches, for each shard.
