@@ -99,7 +99,7 @@ extension SandboxPointer {
 
     /// `52 chunks moved`, or `0 chunks moved, 1 move failed: ` and the last error; empty if there was no migration.
     private func movesText(since first: Int) -> String {
-        let ended = cluster.migrations.history.suffix(from: first)
+        let ended = cluster.migrations.history.dropFirst(first)
         guard !ended.isEmpty else { return "" }
         var errors: [String] = []
         for migration in ended {
