@@ -50,6 +50,7 @@ import Testing
         var bench = Bench()
         #expect(
             bench.run("faults.kill(\"shard-1\")") == "FaultError: There is no node \"shard-1\". Did you mean shard-01?")
+        #expect(bench.run("faults.restart(\"c\")") == "FaultError: There is no node \"c\". Did you mean shard-01-c?")
         #expect(bench.run("faults.kill(\"shard-01\").nodes") == "[ 'shard-01-a.shardlab.test:27018' ]")
         #expect(bench.run("faults.list().length") == "1")
         _ = bench.run("wait(\"15s\")")

@@ -178,6 +178,12 @@ import Testing
         #expect(Set(texts).isSuperset(of: ["Chunks move", "30 min", "10 s"]))
         #expect(texts.count { $0.contains(" chunk") } == 3)
         playground.expectUsable(scene)
+        var options = RenderOptions()
+        options.isInteractive = true
+        let slider = SceneHandle.Slider(
+            name: "at", label: "Order", unit: "min", range: 5...45, value: 20, text: "20", secondsPerUnit: 60)
+        options.handles = [SceneHandle(.moment, slider)]
+        #expect(RenderedScene(scene, options: options).texts.contains { $0.text == "Order: 20 min" })
         let marks = SandboxCharts(playground.sandbox).addedShards
         let chart = RenderedScene(playground.scene(ChartScene.self, parts: ["T"]).marking(marks)).texts.map(\.text)
         #expect(Set(chart).isSuperset(of: ["30 min", "shard-03 added"]))

@@ -26,6 +26,22 @@ import Wording
         playground.expectUsable(scene)
     }
 
+    @Test(arguments: [
+        (10, "10 rented for 9 hours a day: buying would be cheaper."),
+        (40, "10 bought for 3 hours a day: renting would be cheaper."),
+        (20, "Each server is bought or rented, whichever is cheaper for its hours."),
+    ])
+    func aDaysLoadIsDividedAtTheServersThatAreBought(bought: Int, caption: String) throws {
+        var playground = Playground()
+        let use = try playground.run("cost.compare({ cpus: 32, memoryGB: 128, diskGB: 2000 }).breakEvenUse").double
+        try #require((0.25..<0.375).contains(use ?? 0))
+        try playground.run("db.fleet.insertOne({ bought: \(bought), demand: [3, 3, 6, 20, 30, 6, 40, 6] })")
+        let scene = playground.scene(PurchaseScene.self, parts: ["shop.fleet"])
+        #expect(scene.caption == caption)
+        #expect(texts(scene).contains("you buy \(bought)"))
+        playground.expectUsable(scene)
+    }
+
     @Test func measurementsAndTheirCurveAreDrawn() throws {
         var playground = Playground()
         playground.expectUsable(playground.scene(CapacityScene.self))

@@ -1,3 +1,4 @@
+import BSON
 import LabSandbox
 import ShardCluster
 import Testing
@@ -47,6 +48,32 @@ import Testing
         try playground.run("mongorestore --host spare --oplogReplay log")
         let scene = playground.scene(OplogScene.self, parts: parts)
         #expect(scene.caption == "The replay went too far: it repeated the drop on spare.")
+        playground.expectUsable(scene)
+    }
+
+    @Test(arguments: [
+        (0, ["replayed", "replayed", "missing", "left out", "left out"]),
+        (1, ["replayed", "replayed", "replayed", "left out", "left out"]),
+        (3, ["replayed", "replayed", "replayed", "too far", "too far"]),
+    ])
+    mutating func theEntriesAroundTheDropShowWhereAReplayEnded(more: Int, states: [String]) throws {
+        let parts = ["shop", "spare", "test.orders", "entries"]
+        try playground.run("mongodump --host a")
+        try playground.run(
+            """
+            for (const _id of [2, 3, 4]) { wait('1m'); db.orders.insertOne({ _id }) }
+            db.orders.drop(); db.orders.insertOne({ _id: 5 })
+            """)
+        for input in ["mongorestore --host spare", "mongodump --host a -d local -c oplog.rs -o log"] {
+            try playground.run(input)
+        }
+        #expect(playground.scene(OplogScene.self, parts: parts).replay == nil)
+        let last = try playground.run("connect('a/local').oplog.rs.findOne({ 'o._id': 4 }).ts.t").double
+        try playground.run("mongorestore --host spare --oplogReplay --oplogLimit \(Int(last ?? 0)):\(1 + more) log")
+        let scene = playground.scene(OplogScene.self, parts: parts)
+        #expect(scene.replay?.entries.prefix(4).map(\.title) == ["insert 2", "insert 3", "insert 4", "drop"])
+        #expect(scene.replay?.entries.map(\.state) == states)
+        #expect(scene.captionIsFailure == (more != 1))
         playground.expectUsable(scene)
     }
 

@@ -28,6 +28,27 @@ import Testing
         return playground
     }
 
+    @Test(arguments: ["1", "majority", "3"]) func theLogsShowWhatBecameOfTheWrites(w: String) throws {
+        var playground = playground()
+        try playground.run(
+            """
+            const uri = "mongodb://" + cluster.members("shard-01").map(m => m.host).join(",") + "/?replicaSet=shard-01"
+            regions.users({ name: "day", users: { "us-east1": 9 }, uri: uri + "&w=\(w)", thinkTime: "20ms", writeShare: 1, duration: "25s" })
+            wait("2s")
+            """)
+        playground.expectUsable(playground.scene(RegionsScene.self, parts: ["logs"]))
+        try playground.run("faults.loseRegion('us-east1'); wait('15s')")
+        let lost = try #require(try playground.run("regions.report('day').lostWrites").int64)
+        let notes = [
+            "1": "\(lost) acknowledged, lost", "majority": "none lost",
+            "3": "writes wait for shard-01-a",
+        ]
+        let scene = playground.scene(RegionsScene.self, parts: ["logs"])
+        #expect(RenderedScene(scene).texts.contains { $0.text == notes[w] })
+        #expect(scene.captionIsFailure == (w != "majority"))
+        playground.expectUsable(scene)
+    }
+
     private func conflict() throws -> Playground {
         var playground = playground()
         try playground.run(

@@ -290,6 +290,44 @@ import Testing
         try expectGolden(scene, "replicas-redis")
     }
 
+    @Test func aSplitBrainHasOneFigureOfLostWrites() throws {
+        var playground = try database("engine: 'redis', downAfter: '5s'")
+        try playground.run("databases.cutOff('pay', 'pay-1', { clients: 0.5 }); wait('20s')")
+        let during = playground.scene(ReplicasScene.self)
+        let doomed = Int(try #require(during.level(of: "lost")).value)
+        #expect(try doomed > view(playground).lostWrites)
+        #expect(texts(during).contains("\(countedWrites(doomed)) lost"))
+        let lost = try playground.run("databases.heal('pay', 'pay-1'); wait('5s'); databases.status('pay').lost").int64
+        #expect(texts(playground.scene(ReplicasScene.self)).contains("\(countedWrites(Int(lost ?? 0))) lost"))
+    }
+
+    @Test(arguments: [
+        ("engine: 'postgres', synchronous: 'ANY 2 (*)'", "databases.kill('pay', 'pay-3')", "Writes hang"),
+        ("engine: 'redis', minimumReplicas: 2", "databases.kill('pay', 'pay-3')", "Writes refused"),
+        (
+            "engine: 'redis', sentinels: 2", "databases.sentinels('pay', 1); databases.kill('pay', 'pay-1')",
+            "No failover"
+        ),
+    ])
+    func theCardNamesWhyADatabaseTakesNoWrites(options: String, fault: String, title: String) throws {
+        var playground = try database(options)
+        #expect(!texts(playground.scene(ReplicasScene.self)).contains(title))
+        try playground.run(fault + "; wait('15s')")
+        #expect(texts(playground.scene(ReplicasScene.self)).contains(title))
+        playground.expectUsable(playground.scene(ReplicasScene.self))
+    }
+
+    @Test func anAlertOnTheCPUIsPendingAndThenFires() throws {
+        var playground = try database("engine: 'postgres'")
+        try playground.run("alerts.add({ name: 'busy', metric: 'database_cpu', over: 1, for: '40s' }); wait('20s')")
+        let pending = playground.scene(ReplicasScene.self, parts: ["cpu"])
+        #expect(pending.level?.alertBound == 1)
+        #expect(pending.level?.bandName == "pending")
+        try playground.run("wait('40s')")
+        let events = playground.scene(ReplicasScene.self, parts: ["cpu"]).events(since: pending)
+        #expect(events.map(\.name).contains("alert fires"))
+    }
+
     @Test func aPriorityIsShownUnlessItIsTheDefault() throws {
         var playground = Playground()
         try playground.run("db = connect('shard-01'); const conf = rs.conf(); conf.members[1].priority = 10")

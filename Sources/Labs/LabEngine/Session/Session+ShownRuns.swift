@@ -43,9 +43,10 @@ extension Session {
         guard showsAdvice || records[current].score.passed, !hidesCase || knowsCause, scenarioWarning == nil,
             !hasOpenPrediction
         else { return nil }
+        // The advice of a broken constraint replaces that of the tasks.
+        if let run = failoverRun(in: verdicts) { return run }
         let failing = verdicts.firstIndex { !$0.holds }
         if let failing, let run = shownRun(ofCheck: failing + 1, in: verdicts, hasFailed: true) { return run }
-        if let run = failoverRun(in: verdicts) { return run }
         if let kept,
             let run = shownRun(ofCheck: kept, in: verdicts, hasFailed: true)
                 ?? shownRun(ofCheck: kept, in: verdicts, hasFailed: false, preferring: block)

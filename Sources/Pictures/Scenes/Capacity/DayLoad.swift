@@ -47,7 +47,7 @@ struct DayLoad: Equatable {
 
     func draw(on canvas: Canvas, prices: PurchaseSnapshot?) {
         let area: Rect = canvas.pick(Rect(40, 32, 460, 228), narrow: Rect(30, 29, 270, 164))
-        let top = ChartGrid.roundedUp(1.05 * max(demand.max() ?? 0, bought))
+        let top = ChartGrid.roundedUp(1.1 * max(demand.max() ?? 0, bought))
         let grid = ChartGrid(area: area, axis: ChartAxis(0...24, labels: .numbers), top: top)
         grid.drawLevels(on: canvas) { Figure.compact($0) }
         grid.drawTicks(on: canvas) { Figure.decimal($0) + ":00" }
@@ -78,6 +78,10 @@ struct DayLoad: Equatable {
         canvas.stroke(.line(steps), .text)
         canvas.stroke(.line(grid.level(bought)), .owner(0), width: 3, key: "level")
         canvas.textIfFree("you buy \(Figure.compact(bought))", at: Point(area.x + 6, level - 11), .bold, .owner(0))
+        for (needed, column) in zip(demand, area.columns(demand.count, gap: 0)) {
+            canvas.textIfFree(
+                Figure.compact(needed), at: Point(column.centre.x, grid.y(needed) - 9), .bold, anchor: .middle)
+        }
         if let lowest = demand.min(), grid.y(lowest) - level > 18, let index = demand.firstIndex(of: lowest) {
             let x = area.columns(demand.count, gap: 0)[index].x + 6
             canvas.textIfFree("idle", at: Point(x, (grid.y(lowest) + level) / 2), .small)

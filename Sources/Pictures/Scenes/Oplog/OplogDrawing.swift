@@ -27,7 +27,7 @@ struct OplogDrawing {
         if let backup = scene.backup { canvas.named(["backup"]) { drawMark("dump", at: backup, .good) } }
         // If not all fit, members that are up to date give way.
         var rows = Array(scene.rows.enumerated())
-        let maxRows = scene.replay == nil ? canvas.pick(5, narrow: 4) : 2
+        let maxRows = scene.replay == nil ? canvas.pick(5, narrow: 4) : canvas.pick(2, narrow: 1)
         while rows.count > maxRows {
             rows.remove(at: rows.lastIndex { scene.remark(on: $0.element).isEmpty } ?? rows.count - 1)
         }

@@ -32,7 +32,9 @@ struct ReplayedEntries: Sendable, Equatable {
     /// Nil until something has been replayed.
     init?(of collection: Namespace, in oplog: Oplog, around accident: OplogSnapshot.Accident, marks: BackupMarks) {
         guard let replayed = marks.replayed, replayed > marks.restored ?? BSONTimestamp(raw: 0) else { return nil }
-        let all = oplog.suffix(Self.maxSearched).filter { $0.namespace == collection.text }
+        let all = oplog.suffix(Self.maxSearched).filter {
+            $0.namespace == collection.text && ($0.operation != .command || $0.optime.timestamp == accident.time)
+        }
         guard let index = all.firstIndex(where: { $0.optime.timestamp == accident.time }) else { return nil }
         missing = all[..<index].count { $0.optime.timestamp > replayed }
         entries = all[max(0, index - 3)...].prefix(5).map { entry in

@@ -25,7 +25,7 @@ package struct RegionsScene: Scene {
         guard focus.names.contains(LogEnds.part), case .replicaSet(let set) = snapshot.subject,
             let shard = sandbox.cluster.shards.last(where: { $0.name == set.name })
         else { return }
-        logs = LogEnds(sandbox.cluster.replicaGroup(of: shard.id), requiredCopies: set.clients.first?.requiredCopies)
+        logs = LogEnds(sandbox.cluster.replicaGroup(of: shard.id), client: set.clients.first, in: sandbox)
     }
 
     private var content: any RegionContent {
