@@ -146,6 +146,9 @@ extension Cluster {
         if let joins {
             indexUses = joins.cluster.indexUses
             querySamplers = joins.cluster.querySamplers
+            if case .noMember(let shard, let preference)? = joins.cluster.running.context.obstacle {
+                running.context.block(on: .noMember(shard, preference))
+            }
             if let first = source.parts.first { running.work.update(first.shard) { $0.examined.add(joins.total) } }
         }
         return (run.results, latency)
