@@ -98,7 +98,7 @@ extension Machine {
     private mutating func requestOptions(_ call: Call) throws(Interruption) -> RequestOptions {
         var options = RequestOptions()
         guard !call[1].isNullish else { return options }
-        for (key, value) in try fields(of: call[1], at: call.span) {
+        for (key, value) in try fields(of: call[1], at: call.span) where key == "returns" || !value.isNullish {
             switch key {
             case "title": options.title = string(value).abridged(maxBytes: RaceRun.maxTextBytes)
             case "returns": options.expected = value
