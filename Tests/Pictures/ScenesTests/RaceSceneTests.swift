@@ -32,6 +32,17 @@ import Testing
         playground.expectUsable(scene)
     }
 
+    @Test(arguments: [
+        ("$set: { 'reviews.1.name': 'Eve' }", "1: reviews.1.name: Ada -> Eve"),
+        ("$push: { reviews: { name: 'Cy' } }", "1: reviews.2: none -> {Cy}"),
+        ("$push: { tags: 'b' }", "1: tags [a] -> [a, b]"),
+    ])
+    mutating func namesANestedChange(update: String, change: String) throws {
+        try playground.run("db.products.insertOne({ _id: 1, tags: ['a'], reviews: [{ name: 'Bo' }, { name: 'Ada' }] })")
+        let scene = try race("db.products.updateOne({ _id: 1 }, { \(update) })")
+        #expect(scene.lines(on: Surface(width: 200)).joined().contains(change))
+    }
+
     @Test mutating func longHistoriesAndOddNamesFit() throws {
         let scene = try race(
             #"for (let i = 0; i < 30; i++) db["c\u001b".repeat(30) + i % 5].insertOne({ ["k\u001b"]: "v".repeat(500) })"#,
