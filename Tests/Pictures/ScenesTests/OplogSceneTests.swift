@@ -54,7 +54,7 @@ import Testing
     @Test(arguments: [
         (0, ["replayed", "replayed", "missing", "left out", "left out"]),
         (1, ["replayed", "replayed", "replayed", "left out", "left out"]),
-        (3, ["replayed", "replayed", "replayed", "too far", "too far"]),
+        (4, ["replayed", "replayed", "replayed", "too far", "too far"]),
     ])
     mutating func theEntriesAroundTheDropShowWhereAReplayEnded(more: Int, states: [String]) throws {
         let parts = ["shop", "spare", "test.orders", "entries"]

@@ -7,7 +7,9 @@ import SimKernel
 struct FailoverTest: Sendable {
     let setName: String
     let isConfigSet: Bool
-    let host: String
+    private let host: String
+    /// The addresses of the set's running members on that host.
+    private let members: [String]
 
     static let duration: Micros = warmUp + outage
 
@@ -15,7 +17,7 @@ struct FailoverTest: Sendable {
     private static let outage: Micros = .seconds(30 as Int64)
     private static let database: String = "failover_test"
 
-    /// A set that has already lost members is not told which host matters, and loses that of its primary.
+    /// The risk names no host if members are already down. The primary's host fails then.
     init?(of risk: ReviewedRisk, in cluster: Cluster) {
         let shard = cluster.shards.last { $0.name == risk.subject }
         let set = shard?.replicaSet ?? cluster.configServers
@@ -23,23 +25,21 @@ struct FailoverTest: Sendable {
         guard let host = hosts.first(where: { risk.message.hasPrefix("If \($0) ") }) ?? set.primary.map({ hosts[$0] })
         else { return nil }
         self.host = host
+        members = set.members.filter { !$0.isDown && Self.hostName(of: $0.host) == host }.map(\.host)
         setName = risk.subject
         isConfigSet = shard == nil
     }
 
     var title: String { "a 30 s outage of \(host.prefix { $0 != "." })" }
 
-    /// Returns the sandbox at the end; nil if the simulation was stopped.
+    /// Returns the sandbox at the end; nil if the simulation was stopped, or a member could not be killed.
     func run(on original: Sandbox, sampler: (Micros) -> WaitSampler?) -> Sandbox? {
         var sandbox = original
         sandbox.waitsBehindLoads = false
         startWrites(on: &sandbox)
         do {
             try sandbox.wait(Self.warmUp, sampler: sampler(sandbox.now))
-            let running = sandbox.cluster.allMembers.filter(sandbox.cluster.isRunning).map(sandbox.cluster.name)
-            for member in running where Self.hostName(of: member) == host {
-                _ = try sandbox.call("faults.kill", [.string(member)])
-            }
+            for member in members { _ = try sandbox.call("faults.kill", [.string(member)]) }
             try sandbox.wait(Self.outage, sampler: sampler(sandbox.now))
         } catch {
             return nil
