@@ -66,7 +66,7 @@ struct ShardWorkTests {
         try playground.run(#"load.stop(); wait("2m")"#)
         let settled = blocks(playground)
         #expect(try #require(settled.tiles).groups.count < settled.data.axis?.segments.count ?? 0)
-        #expect(settled.caption.hasPrefix("The balancer rests"))
+        #expect(settled.caption.hasPrefix("The balancer is idle"))
         #expect(!texts(settled).contains { $0.hasPrefix("copying") })
         playground.expectUsable(settled)
     }

@@ -157,6 +157,9 @@ extension ShardsScene {
         let (from, to) = (data.shards[move.from], data.shards[move.to])
         let start = "A chunk moves to \(to.name)"
         switch move.reason {
+        // A playback keeps this sentence during the next moves, which may come from other shards.
+        case .chunksImbalance where tiles?.blockBytes != nil:
+            return "The balancer is filling \(to.name). Each move slows down the shards at both ends."
         case .chunksImbalance where from.bytes > to.bytes:
             return "\(start), because \(from.name) holds \(Figure.bytes(from.bytes - to.bytes)) more."
         case .zoneViolation: return "\(start), because \(from.name) is not in the chunk's zone."

@@ -67,7 +67,7 @@ struct TileText {
         if !overloaded.isEmpty { return "\(listed(overloaded)) cannot keep up with the app's inserts." }
         guard scene.data.balancer == .idle, let gap = scene.gap else { return nil }
         return
-            "The balancer rests, because the fullest shard has only \(Figure.bytes(gap.bytes)) more than the emptiest."
+            "The balancer is idle, because the fullest shard has only \(Figure.bytes(gap.bytes)) more than the emptiest."
     }
 
     var distribution: String {
