@@ -11,23 +11,16 @@ LAB = ROOT / "labs/mongodb/sharded-cluster.md"
 DESCRIBE = """
 for (const s of servers.list()) print("process", s.host, s.port, s.role, s.state, s.set, s.member, s.shard, s.auth)
 """
-# The numbers of the answers are those of the learner "servers".
 WITH_SERVERS = """
 const launch = (host, line) => servers.start(host, line + " --bind_ip_all --keyFile /etc/mongo.key")
-function build(name, set, role, port) {
-  for (const n of [1, 2, 3]) launch(name + "-" + n, "mongod " + role + " --replSet " + set)
+function initiate(name, set, port) {
   const config = { _id: set, configsvr: set == "cfg", members: membersOf(name, port) }
   connect(name + "-1:" + port + "/admin").runCommand({ replSetInitiate: config })
   wait("20s")
 }
-function add(name) {
-  sh.addShard("rs-" + name + "/" + name + "-1:27018")
-  const primary = connect(name + "-1:27018/admin").hello().primary
-  connect(primary + "/admin").createUser({ user: "ops", pwd: opsPassword, roles: ["root"] })
-}
 servers.write(servers.hosts(), "/etc/mongo.key", "bW9iaWxlYXBw")
-build("cfg", "cfg", "--configsvr", 27019)
-:answer 2 1
+for (const n of [1, 2, 3]) launch("cfg-" + n, "mongod --configsvr --replSet cfg")
+initiate("cfg", "cfg", 27019)
 :check
 :next
 for (const n of [1, 2]) launch("router-" + n, "mongos --configdb cfg/cfg-1:27019,cfg-2:27019,cfg-3:27019")
@@ -36,24 +29,24 @@ db.createUser({ user: "admin", pwd: adminPassword, roles: ["root"] })
 :check
 :next
 db.getSiblingDB("admin").auth("admin", adminPassword)
-const file = servers.read("b-1", "/etc/mongod.conf").replace("rs-b", "rs-a")
-servers.write(["a-1", "a-2", "a-3"], "/etc/mongod.conf", file)
-build("a", "rs-a", "--shardsvr", 27018)
-add("a")
-add("b")
-:answer 3
+const hosts = ["a-1", "a-2", "a-3"]
+servers.write(hosts, "/etc/mongod.conf", servers.read("b-1", "/etc/mongod.conf").replace("rs-b", "rs-a"))
+servers.write(hosts, "/etc/mongo.key", "bW9iaWxlYXBw")
+for (const host of hosts) servers.stop(host)
+wait("20s")
+for (const host of hosts) servers.start(host, "mongod -f /etc/mongod.conf")
+initiate("a", "rs-a", 27018)
+const primary = connect("a-1:27018/admin").hello().primary
+connect(primary + "/admin").createUser({ user: "ops", pwd: opsPassword, roles: ["root"] })
+for (const name of ["a", "b"]) sh.addShard("rs-" + name + "/" + name + "-1:27018")
 :check
 :next
 use mobileapp
-db.createUser({ user: "app", pwd: appPassword, roles: ["readWrite"] })
-sh.shardCollection("mobileapp.users", { _id: "hashed" })
-db.users.insertMany(users)
+db.createUser({ user: "app", pwd: appPassword, roles: ["readWrite", { role: "read", db: "billing" }] })
 :check
 :next
-servers.write(servers.hosts(), "/etc/mongo.key", "bW9iaWxlYXBw")
-build("c", "rs-c", "--shardsvr", 27018)
-add("c")
-:answer 3
+sh.shardCollection("mobileapp.users", { name: "hashed" })
+db.users.insertMany(users)
 :check
 """
 
@@ -72,7 +65,7 @@ def built_in_lab(program):
     built = processes(
         program.output("run", LAB, "--learner", "lines", "--script", "-", input=script)
     )
-    assert len(built) == 14
+    assert len(built) == 11
     return built
 
 
@@ -100,7 +93,6 @@ def test_compose_file_builds_the_same_cluster(program, built_in_lab):
         ("cfg", 27019),
         ("rs-a", 27018),
         ("rs-b", 27018),
-        ("rs-c", 27018),
     ]:
         prefix = name.removeprefix("rs-")
         members = [{"_id": n, "host": f"{prefix}-{n + 1}:{port}"} for n in range(3)]
@@ -115,7 +107,7 @@ def test_compose_file_builds_the_same_cluster(program, built_in_lab):
         'db.createUser({ user: "admin", pwd: "secret", roles: ["root"] })',
         "exit",
         "mongosh --port 27117 admin -u admin -p secret",
-        *(f'sh.addShard("rs-{name}/{name}-1:27018")' for name in "abc"),
+        *(f'sh.addShard("rs-{name}/{name}-1:27018")' for name in "ab"),
     ]
     output = program.output(
         "shell",
