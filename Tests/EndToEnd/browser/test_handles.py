@@ -206,3 +206,16 @@ def test_lint_names_a_faulty_handle(program, name):
     old, new, message = MISTAKES[name]
     result = program.run("lint", write_lab(program.folder, LAB.replace(old, new)))
     assert message in " ".join((result.stdout + result.stderr).split())
+
+
+def test_ordering_shards_in_the_load_test(browser, site):
+    person = browser.person(site.address)
+    person.open("/labs/scale-out/execute")
+    person.type(":try first=40 second=45")
+    for name, settings in ("first", "first=20 second=45"), ("second", "first=20 second=25"):
+        end = hold(person, name, -20, 0)
+        person.page.mouse.up()
+        expect(person.page.locator("#controls[data-shown]")).to_have_attribute("data-settings", f":try {settings}")
+        person.wait()
+        assert knob(person, name)["x"] == pytest.approx(end["x"], abs=1.5)
+    assert "Meets the goal" in person.text
