@@ -152,3 +152,19 @@ def test_a_hidden_case_has_no_tab(browser, program):
         person.open(PATH + "?scene=requests")
         expect(person.page.locator("#scene > [data-scene=services]")).to_be_visible()
         expect(person.page.locator("#scene-tabs")).to_have_count(0)
+
+
+def test_an_author_opens_the_requests_for_a_step_or_from_advice(browser, program, tmp_path):
+    check = 'traffic.throughput("pages") > 100   // [Pages](watch:requests) are rare.'
+    text = LAB.replace("rush() > 0.9   // Pages fail.", check).replace("[Each row](watch:requests)", "Each row")
+    text = text.replace('```show "the rush"\nwhen: elapsed >= 10\nscene: requests\n```\n', "")
+    write_lab(tmp_path, text)
+    (tmp_path / "labs/shop/whole.md").write_text(text.replace("```step\n", "```step\nscene: requests\n"))
+    with serve(program) as site:
+        person = browser.person(site.address, "Learner 07", width=1366, height=768)
+        person.open("/labs/shop/whole")
+        expect(view(person)).to_contain_text("pages")
+        person.open(PATH)
+        expect(person.page.locator("#scene > [data-scene=services]")).to_be_visible()
+        person.press("Check")
+        expect(view(person)).to_contain_text("pages")
