@@ -67,7 +67,7 @@ import Testing
     @Test(arguments: [
         ("budget: { shards: 2 }, returns: 2", "null null"),
         ("title: 'The list', budget: { commands: 1, shards: 1 }", "shards The list needs 2 shards (budget: 1)."),
-        ("budget: { shards: 1 }, returns: 3", "returns The request returns a wrong result: it is 2; expected 3"),
+        ("budget: { shards: 1 }, returns: 3", "returns The request returns a wrong result: it is 2; expected 3."),
     ])
     mutating func namesTheFirstProblem(options: String, problem: String) {
         _ = bench.run("const r = measureRequest(() => db.orders.find().toArray().length, { \(options) })")

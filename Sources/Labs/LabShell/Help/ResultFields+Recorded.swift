@@ -225,6 +225,8 @@ extension ResultFields {
         loads.clients loads.batches loads.documents loads.began loads.queries loads.batch loads.thinkTimeMs
         loads.name loads.paused loads.hostSeconds loads.networkSeconds;
         load.stop ok;
+        measureRequest value value._id commands shards documentsRead bytesRead documentsWritten bytesWritten
+        shardNames failed problem;
         metrics.last *;
         metrics.list name unit kind label help exposedAs;
         metrics.max *;

@@ -28,6 +28,8 @@ struct DocumentsLayout {
     static let maxArrays: Int = 3
     private static let maxArrayRows: Double = 3
     private static let lineHeight: Double = 20
+    /// Leaves room for ten lines of an opened document.
+    private static let minHeight: Double = 204
 
     init(_ scene: DocumentsScene, layout: SceneLayout) {
         bounds = Rect(0, 0, layout.bounds.width, 0)
@@ -41,9 +43,9 @@ struct DocumentsLayout {
             box.height = place(shard, at: index, in: Rect(box.x + 6, box.y + 24, box.width - 12, 0)) + 6 - box.y
             shards.append(box)
         }
-        let bottom = max(shards.map(\.maxY).max() ?? 0, layout.pick(180, narrow: 0))
+        let bottom = max(shards.map(\.maxY).max() ?? 0, layout.pick(Self.minHeight, narrow: 0))
         for index in shards.indices where layout == .wide { shards[index].height = bottom - top }
-        bounds.height = max(bottom + (scene.omission == nil ? 0 : Self.lineHeight), 180)
+        bounds.height = max(bottom + (scene.omission == nil ? 0 : Self.lineHeight), Self.minHeight)
     }
 
     private static func width(of text: String) -> Double { TextStyle.small.width(of: text) + 10 }

@@ -68,7 +68,7 @@ package struct DocumentsScene: Scene {
         let rows = shards.flatMap { shard in
             shard.collections.flatMap { collection in
                 let documents = collection.tiles.map {
-                    [DocumentText.summary(of: $0.document), $0.use?.rawValue ?? ""]
+                    ["{\(DocumentText.summary(of: $0.document))}", $0.use?.rawValue ?? ""]
                 }
                 return (documents + (collection.rest.map { [[$0, ""]] } ?? [])).map {
                     [shard.name, collection.name] + $0

@@ -79,7 +79,7 @@ extension Machine {
         }
         var failed = exceeded?.rawValue
         if let expected = options.expected, let difference = try difference(result, expected, at: call.span) {
-            problem = "\(options.title) returns a wrong result: \(difference)".abridged(maxBytes: RaceRun.maxTextBytes)
+            problem = "\(options.title) returns a wrong result: \(difference).".abridged(maxBytes: RaceRun.maxTextBytes)
             failed = "returns"
         }
         sandbox.setLastMeasuredRequest(
