@@ -86,9 +86,10 @@ def test_a_clicker_presents_the_first_lab(learner, screenshot):
             assert person.card.get_by_role("radio").count() == 4, "The question does not wait."
             assert [press(person, "PageUp") for _ in states[1:]] == states[-2::-1]
             assert any(press(person, "PageDown") == state for _ in texts)
-    order = ["insertedId", "Which shards does the router ask", "Find out who bought", "product goes to both"]
+    order = ["Which shard will get", "Place the order", "Which shards does the router ask", "Find out who bought", "product goes to both"]
     places = [next(index for index, text in enumerate(texts) if words in text) for words in order]
     assert places == sorted(set(places))
+    assert "insertedId" in shell
     assert 'sh.shardCollection("shop.reviews"' in shell
     with person.page.expect_navigation(url="**/finish*"):
         for _ in range(3):

@@ -73,7 +73,8 @@ def test_the_visitors_own_solution_stays_after_a_reload(browser, first_step):
     # The lab's solution moves the other chunk.
     drag(visitor.person, '#scene a[aria-label^="Chunk before Ivy"]', "#s-shard-02")
     expect(visitor.page.locator("#task-count")).to_have_text("1 of 1 done")
-    visitor.go_on()
+    while "Place the order" not in visitor.person.card.inner_text():
+        visitor.go_on()
     visitor.press(visitor.person.button("Run line 2"))
     expect(visitor.page.locator("#entries")).to_contain_text("MinKey")
     state = visitor.state
