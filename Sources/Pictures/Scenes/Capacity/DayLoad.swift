@@ -6,7 +6,7 @@ import Wording
 /// The servers that a day needs, of which the lowest are bought and the others rented.
 struct DayLoad: Equatable {
     /// Servers that are needed for the same hours, and are all bought or all rented.
-    struct Layer {
+    private struct Layer {
         let servers: Range<Double>
         let group: PurchaseScene.Group
     }
@@ -24,7 +24,12 @@ struct DayLoad: Equatable {
         guard !demand.isEmpty, (demand + [bought]).allSatisfy(Self.serverCounts.contains) else { return nil }
     }
 
-    var layers: [Layer] {
+    /// Only the layers next to the bought level are judged, because all of them together would outline the answer.
+    var judged: [PurchaseScene.Group] {
+        layers.filter { [$0.servers.lowerBound, $0.servers.upperBound].contains(bought) }.map(\.group)
+    }
+
+    private var layers: [Layer] {
         let levels = Set(demand + [0, bought]).sorted()
         return zip(levels, levels.dropFirst()).map { low, high in
             let hours = 24 * Double(demand.count { $0 >= high }) / Double(demand.count)
@@ -53,11 +58,12 @@ struct DayLoad: Equatable {
         grid.drawTicks(on: canvas) { Figure.decimal($0) + ":00" }
         grid.drawTitles(on: canvas, x: "time of day", y: "Servers needed")
         canvas.textIfFree(
-            canvas.pick("A server\u{2019}s use a day, cost a month", narrow: "use"),
+            canvas.pick("One server for a month", narrow: "use"),
             at: Point(area.maxX + 12, area.y - 22), .small)
         let level = grid.y(bought)
         canvas.rect(Rect(area.x, level, area.width, area.maxY - level), .wash, .dim, radius: 0, key: "bought")
-        let isWasteful = { (layer: Layer) in prices.map(layer.group.costsMore) ?? false }
+        let isWasteful = { (layer: Layer) in judged.contains(layer.group) && prices.map(layer.group.costsMore) ?? false
+        }
         // The labels of the layers that cost too much get their places first.
         for layer in layers.filter(isWasteful) + layers.filter({ !isWasteful($0) }) {
             let ink: Ink = layer.group.isBought ? .owner(0) : .owner(1)

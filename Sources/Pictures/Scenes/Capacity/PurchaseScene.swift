@@ -42,7 +42,7 @@ package struct PurchaseScene: Scene {
             else { return nil }
             return Group(count: count, hours: hours, isBought: document["bought"] == .bool(true))
         }
-        groups = day?.layers.map(\.group) ?? listed
+        groups = day?.judged ?? listed
         extraParts = groups.isEmpty ? [] : Array(focus.names.prefix(1))
     }
 
