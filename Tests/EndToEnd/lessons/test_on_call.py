@@ -1,12 +1,17 @@
-"""on-call: in every case, an operator's first commands agree with the dashboard."""
+"""on-call: the dashboards, runbooks, repairs and postmortems of the incident labs."""
 
+import html
 import json
 import re
+import textwrap
 from pathlib import Path
 
 import pytest
 
+from support import rotation
 from support.paths import ROOT
+from support.server import Server
+from support.visitor import Visitor
 
 # Each lab's main collection.
 LABS = {
@@ -17,11 +22,30 @@ LABS = {
 COMMANDS = Path(__file__).with_name("first_commands.js").read_text()
 
 
+# What a learner writes instead of the runbooks' example names.
+OWN_NAMES = {
+    "checkout": {'"api': '"web', '"search"': '"checkout"', '"edge"': '"lb"'},
+    "full-disk": {"app.events": "shop.audit", "events": "audit", "device": "store", "shard-09": "shard-02", "EU": "UK"},
+    "slow-queries": {
+        "app.events": "shop.orders", "events": "orders", "device_1": "voucher_1", "device": "parcel", "time": "placed"},
+    "slow-writes": {
+        "app.events": "shop.orders", "events": "orders", "device": "customer", "serial": "_id", "time": "_id",
+        'addShard("shard-09")': 'addShard("shard-04")', "shard-09": "shard-02"},
+}
+
+
+def path_of(lab):
+    return ROOT / "labs" / "on-call" / f"{lab}.md"
+
+
+def cases_of(lab):
+    return re.findall(r"^  - id: (\S+)$", path_of(lab).read_text(), re.MULTILINE)
+
+
 def cases():
     for lab, collection in LABS.items():
-        path = ROOT / "labs" / "on-call" / f"{lab}.md"
-        for case in re.findall(r"^  - id: (\S+)$", path.read_text(), re.MULTILINE):
-            yield pytest.param(path, case, collection, id=f"{lab}-{case}")
+        for case in cases_of(lab):
+            yield pytest.param(path_of(lab), case, collection, id=f"{lab}-{case}")
 
 
 @pytest.mark.parametrize(("path", "case", "collection"), list(cases()))
@@ -38,19 +62,87 @@ def change_tier(tier):
     return [f'cluster.changeTier("{tier}")', 'waitUntil(() => cluster.update().stateName == "IDLE")']
 
 
+def play(program, lab, case, lines, *options, step=2):
+    """The output of these lines. From step 2 on, the learner has been shown the cause."""
+    start = ["--case", case, "--seed", 1, "--step", step]
+    return program.run("run", path_of(lab), *start, *options, "--script", "-", input="\n".join(lines)).stdout
+
+
+def records(program, lab, case, lines, *options, step=2):
+    return [json.loads(line) for line in play(program, lab, case, lines, "--json", *options, step=step).splitlines()]
+
+
+def step_text(program, lab, case, mode, step):
+    return next(record["text"] for record in records(program, lab, case, [], "--mode", mode, step=step)
+                if record["type"] == "step")
+
+
 def check_repair(program, lab, case, lines):
-    """The reply to Check after these lines, for a learner who has been shown the cause."""
-    path = ROOT / "labs" / "on-call" / f"{lab}.md"
-    script = "\n".join([*lines, ":check"])
-    result = program.run("run", path, "--case", case, "--seed", 1, "--step", 2, "--script", "-", input=script)
-    return " ".join(result.stdout.rpartition("> :check")[2].split())
+    """The reply to Check after these lines."""
+    return " ".join(play(program, lab, case, [*lines, ":check"]).rpartition("> :check")[2].split())
+
+
+def runbooks(text):
+    """The code of each runbook in the text of a step, by title."""
+    listed = text.partition("Your team's runbooks\n")[2].partition("Undo the emergency measures")[0]
+    titles_and_texts = re.split(r"^  (\S.*)\n", listed, flags=re.MULTILINE)[1:]
+    return {
+        title: textwrap.dedent("".join(re.findall(r"^ {8}.*\n", body, re.MULTILINE)))
+        for title, body in zip(titles_and_texts[::2], titles_and_texts[1::2])}
+
+
+@pytest.mark.parametrize(("lab", "case"), [
+    pytest.param(lab, case, marks=pytest.mark.rotating) for lab in OWN_NAMES for case in cases_of(lab)])
+def test_every_runbook_runs_with_the_labs_own_names(program, lab, case):
+    shown = runbooks(step_text(program, lab, case, "challenge", step=2))
+    assert len(shown) == path_of(lab).read_text().count("```javascript")
+    assert list(shown) == sorted(shown)
+    for title, code in shown.items():
+        for example, name in OWN_NAMES[lab].items():
+            code = code.replace(example, name)
+        replies = records(program, lab, case, [code])
+        assert any(reply["type"] == "input" for reply in replies), title
+        failures = [reply for reply in replies if reply["type"] in ("error", "refused") or "ok: 0" in str(reply)]
+        assert not failures, title
+
+
+@pytest.mark.parametrize("lab", rotation.cases(OWN_NAMES, always=["slow-queries"]))
+def test_only_the_guided_case_says_where_to_look(program, lab):
+    def tabs_named(mode):
+        cards = step_text(program, lab, cases_of(lab)[0], mode, step=1).partition("Stop the harm\n")[2]
+        assert "Emergency measure" in cards
+        return re.findall(r"\btabs?\b", cards)
+
+    assert tabs_named("lab")
+    assert not tabs_named("challenge")
+    assert not tabs_named("expert")
+
+
+DROP_AND_BUILD = [
+    'db.orders.dropIndex("voucher_1")',
+    'db.orders.createIndex({ [Object.keys(slowQueries().findLast(q => q.comment == "Others bought").filter)[0]]: 1, placed: -1 })',
+]
+
+
+def test_a_harmful_repair_passes_without_the_goals_points_and_is_named(program):
+    output = play(program, "slow-queries", "new-filter", [*DROP_AND_BUILD, ":check", ":next", ":chart Impact"])
+    assert "11 of 14 points" in output
+    impact = " ".join(output.rpartition("> :chart Impact")[2].split())
+    assert re.search(r"Had you done nothing, about [\d,]+ In your night [\d,]+", impact)
+    assert re.search(r"during or after db.orders.createIndex.* 72,000", impact)
+    assert "dropIndex" not in impact
+
+
+def test_time_spent_looking_is_not_counted_as_harm(program):
+    lines = ['wait("10m")', DROP_AND_BUILD[0], 'wait("10m")', 'switchOff("Others bought")', DROP_AND_BUILD[1]]
+    assert "14 of 14 points" in check_repair(program, "slow-queries", "new-filter", [*lines, 'switchOn("Others bought")'])
 
 
 @pytest.mark.rotating
 def test_scaling_up_makes_room_for_resharding_and_has_to_be_undone(program):
     scaled = ['setTier("M40")', 'sh.reshardCollection("shop.orders", { parcel: "hashed" })']
     assert "only hide the cause" in check_repair(program, "slow-queries", "scatter-gather", scaled)
-    assert "10 of 10 points" in check_repair(program, "slow-queries", "scatter-gather", [*scaled, 'setTier("M30")'])
+    assert "14 of 14 points" in check_repair(program, "slow-queries", "scatter-gather", [*scaled, 'setTier("M30")'])
 
 
 @pytest.mark.rotating
@@ -58,33 +150,30 @@ def test_checkouts_can_be_repaired_after_every_emergency_measure(program):
     measures = ["setRetries(false)", "setQueues(false)", "drainWorstServer()", "setHealthChecks(false)"]
     repair = 'traffic.configure("web", { queueTimeout: "1s" })'
     undo = ["replaceDrained()", "setHealthChecks(true)", "setQueues(true)", "setRetries(true)"]
-    assert "10 of 10 points" in check_repair(program, "checkout", "retry-storm", [*measures, repair, *undo])
+    assert "14 of 14 points" in check_repair(program, "checkout", "retry-storm", [*measures, repair, *undo])
 
 
 @pytest.mark.rotating
 def test_larger_servers_may_stay_if_the_load_has_outgrown_the_cluster(program):
-    assert "10 of 10 points" in check_repair(program, "slow-writes", "outgrown", change_tier("M40"))
+    assert "14 of 14 points" in check_repair(program, "slow-writes", "outgrown", change_tier("M40"))
 
 
 @pytest.mark.rotating
 def test_larger_servers_for_a_hot_shard_have_to_be_undone(program):
     scaled = ['setTier("M40")', 'sh.reshardCollection("shop.orders", { customer: "hashed" })']
     assert "only hides the cause" in check_repair(program, "slow-writes", "rising-keys", scaled)
-    assert "10 of 10 points" in check_repair(program, "slow-writes", "rising-keys", [*scaled, 'setTier("M30")'])
+    assert "14 of 14 points" in check_repair(program, "slow-writes", "rising-keys", [*scaled, 'setTier("M30")'])
 
 
 def test_the_postmortem_lists_the_learners_commands(program):
-    path = ROOT / "labs" / "on-call" / "slow-writes.md"
-    script = "\n".join(['setTier("M40")', 'wait("10s")', ":check", ":next", ":chart Timeline and impact"])
-    result = program.run("run", path, "--case", "outgrown", "--seed", 1, "--step", 2, "--script", "-", input=script)
-    timeline = result.stdout.rpartition("Timeline and impact")[2]
+    output = play(program, "slow-writes", "outgrown", ['setTier("M40")', 'wait("10s")', ":check", ":next", ":chart Timeline"])
+    timeline = output.rpartition("Timeline")[2]
     events = re.findall(r"\d:\d\d:\d\d\W+(\w+)", timeline)
-    assert events[:3] == ["First", "Alert", "setTier"], result.stdout[-2000:]
+    assert events[:3] == ["First", "Alert", "setTier"], output[-2000:]
     assert "wait" not in events
 
 
 def test_the_postmortem_counts_the_orders_that_a_full_disk_cost(program):
-    path = ROOT / "labs" / "on-call" / "full-disk.md"
     repair = [
         'for (const shard of sh.listShards()) sh.addShardToZone(shard._id, "UK")',
         'wait("30m")',
@@ -96,10 +185,40 @@ def test_the_postmortem_counts_the_orders_that_a_full_disk_cost(program):
     ]
     late_pause = ['wait("20m")', "setImport(false)", "setAuditTrail(false)"]
     resume = ["setImport(true)", "setAuditTrail(true)"]
-    script = "\n".join([*names, *late_pause, *repair, *resume, ":check", ":next", ":chart Timeline and impact"])
-    result = program.run("run", path, "--case", "narrow-zone", "--seed", 1, "--step", 2, "--script", "-", input=script)
-    timeline = result.stdout.rpartition("Timeline and impact")[2]
+    lines = [*names, *late_pause, *repair, *resume, ":check", ":next", ":chart Timeline"]
+    output = play(program, "full-disk", "narrow-zone", lines)
+    timeline = output.rpartition("Timeline")[2]
     hits = {event: int(hit) for event, hit in re.findall(r"\d\d:\d\d +(\S.*?) +\d+ % +(\d+)", timeline)}
-    assert list(hits)[:3] == ["Alert fired", "First order refused", "setImport(false)"], result.stdout[-2000:]
+    assert list(hits)[:3] == ["Alert fired", "First order refused", "setImport(false)"], output[-2000:]
     assert 0 == hits["Alert fired"] < hits["addShardToZone"] < hits["Now"]
     assert hits["setImport(true)"] == hits["Now"]
+
+
+@pytest.mark.parametrize("lab", rotation.cases(OWN_NAMES, always=["slow-queries"]))
+def test_the_cards_of_the_repair_are_the_same_in_every_case(program, lab):
+    texts = {step_text(program, lab, case, "challenge", step=2).partition("Tasks:")[0] for case in cases_of(lab)}
+    assert len({re.sub(r"shard-0\d", "shard", text) for text in texts}) == 1
+
+
+def test_an_exam_names_no_case_and_offers_no_other(program):
+    path = "/labs/on-call/slow-queries"
+    exam = {
+        "do": "save", "confirmed": 1, "opens": "2020-01-01T00:00", "due": "2098-01-01T00:00", "graded": "on",
+        "exam": "on", "attempts": 1, "mode": "lab", "solutions": "withheld"}
+    titles = re.findall(r"^    title: (.+)$", path_of("slow-queries").read_text(), re.MULTILINE)
+    options = ["--host", "127.0.0.1", "--workers", 1, "--data-dir", "data", "--labs", ROOT / "labs"]
+    with Server(program, "serve", *options) as server:
+        Visitor(server.port).sign_in(server.instructor_link).post(f"/classes/1{path}", exam)
+        learner = Visitor(server.port)
+        learner.post("/name", {"name": "Learner 07"})
+        learner.post(path, {"do": "start"})
+        pages = []
+        for line in [":give-up yes", 'db.orders.createIndex({ total: 1 })', ":check", ":give-up yes", ":give-up yes"]:
+            pages.append(learner.get(path))
+            learner.post(path, {"do": "line", "line": line, "n": re.search(r'data-version="(\d+)"', pages[-1])[1]})
+        pages.append(learner.get(f"{path}/finish"))
+    seen = html.unescape("".join(pages))
+    assert "The repair hits at most" in seen
+    assert "Had you done nothing" in seen
+    assert "once its solutions are released" in seen
+    assert [secret for secret in [*titles, *cases_of("slow-queries"), "Next case"] if secret in seen] == []
