@@ -72,11 +72,18 @@ COLD_CACHE = " ".join(
     """.split()
 )
 
+TRIALS = " ".join(
+    """
+    points = [[1, 9000], [2, 14600], [4, 21400], [7, 26600]].map(([size, throughput]) => ({ size, throughput }));
+    points.forEach(point => cost.plot({ ...point, label: point.size + " x M30", perHour: 0.54 * point.size }));
+    cost.usl(points)
+    """.split()
+)
+
 SCENES = {
     "shards": Moment("mongodb/shard-keys", 2),
-    # After a second, the scene replaces the solution's chart.
-    "capacity": Moment("patterns/scaling", 2, command='wait("1s")'),
-    "purchase": Moment("patterns/scaling", 4, command='wait("1s")'),
+    "capacity": Moment(None, command=TRIALS, query="scene=capacity"),
+    "purchase": Moment("patterns/scaling", 4),
     "hashing": Moment(
         None,
         command="rebalancer.compare({ nodes: 8 }); rebalancer.compare({ nodes: 8, leaves: 2 })",
