@@ -42,7 +42,7 @@ def assert_accepted(config, folder):
     (BALANCING, 3, every_try(BALANCING, 3) + configure(
         "web-lb", "check: null", "check: null, eject: true", "check: {}, eject: true", "layer: 4, check: {}")),
     (BALANCING, 4, every_try(BALANCING, 4) + configure("cart-lb", 'layer: 4, algorithm: "consistentHash", slack: 0.25')),
-    (DATABASES, 4, [*every_try(DATABASES, 4), 'databases.scale("catalog", 3)']),
+    (DATABASES, 1, every_try(DATABASES, 1)),
 ], ids=["algorithms", "routes", "checks", "sessions", "databases"])
 def test_every_choice_is_accepted(program, tmp_path, lab, step, answers):
     for config in files_after(program, lab, step, "haproxy.cfg", answers):
@@ -84,6 +84,6 @@ def test_the_browsers_download_is_accepted_unchanged(program, tmp_path):
 
 def test_a_removed_database_is_reported(program):
     result = program.run(
-        "run", DATABASES, "--labs", ROOT / "labs", "--seed", 1, "--step", 4, "--script", "-",
-        input='databases.remove("catalog")\n:file haproxy.cfg\n')
+        "run", DATABASES, "--labs", ROOT / "labs", "--seed", 1, "--script", "-",
+        input='databases.remove("reports")\n:file haproxy.cfg\n')
     assert "no longer exists" in result.stdout + result.stderr
