@@ -209,7 +209,7 @@ def test_lint_names_a_faulty_handle(program, name):
 
 
 def test_ordering_shards_in_the_load_test(browser, site):
-    person = browser.person(site.address)
+    person = browser.person(site.address, name="Ada")
     person.open("/labs/scale-out/execute")
     person.type(":try first=40 second=45")
     for name, settings in ("first", "first=20 second=45"), ("second", "first=20 second=25"):
@@ -218,4 +218,4 @@ def test_ordering_shards_in_the_load_test(browser, site):
         expect(person.page.locator("#controls[data-shown]")).to_have_attribute("data-settings", f":try {settings}")
         person.wait()
         assert knob(person, name)["x"] == pytest.approx(end["x"], abs=1.5)
-    assert "Meets the goal" in person.text
+    assert "Meets both goals" in person.text
