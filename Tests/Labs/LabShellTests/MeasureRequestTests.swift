@@ -85,4 +85,31 @@ import Testing
         #expect(bench.run("measureRequest(\(arguments))").contains(message))
         #expect(bench.run("measureRequest(() => db.orders.findOne({ _id: 1 })).commands") == "1")
     }
+
+    /// Ada and Bo have two notes each, and the request reads Ada's.
+    @Test(arguments: [
+        (store: "db.notes.insertOne({ _id: name + n, name, text })", filter: "{ name: 'Ada' }", failed: "shards"),
+        (
+            store: "db.notes.insertOne({ _id: name + n, name, text })", filter: "{ _id: { $in: ['Ada1', 'Ada2'] } }",
+            failed: "null"
+        ),
+        (store: "db.notes.insertOne({ _id: n + name, text })", filter: "{ _id: '1Ada' }", failed: "returns"),
+        (
+            store: "db.notes.updateOne({ _id: 0 }, { $push: { name } }, { upsert: true })", filter: "{}",
+            failed: "spread"
+        ),
+        (store: "for (const c of 'abcde') db[c].insertOne({})", filter: "{}", failed: "spread"),
+        (store: "db.notes.insertMany(Array.from({ length: 51 }, () => ({})))", filter: "{}", failed: "spread"),
+    ])
+    mutating func testsADesignOnSeveralShards(store: String, filter: String, failed: String) {
+        let text = bench.run(
+            """
+            const request = { run: () => db.notes.find(\(filter)).toArray().map(note => note.text), returns: ["x", "x"] }
+            print(testDesign({
+              ids: ["Ada", "Bo"], requests: () => [{ ...request, budget: { shards: 1 } }],
+              store: suffix => { for (const name of ["Ada", "Bo"]) for (const n of [1, 2]) { const text = "x" + suffix; \(store) } }
+            }).failed)
+            """)
+        #expect(text == failed)
+    }
 }

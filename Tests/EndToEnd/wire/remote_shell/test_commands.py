@@ -112,6 +112,7 @@ def test_simulation_is_refused_by_name(db, shell):
         "cluster.rollbacks": "()", "events.on": '("*", e => 1)', "fork": "(() => db.c.insertOne({}))",
         "start": "(() => db.c.insertOne({}))", "meanwhile": "(() => db.c.insertOne({}), () => 1)", ":undo": "",
         ":explain": " db.c.insertOne({})", ":timeline": "", "testRace": "({})", "measureRequest": "(() => 1)",
+        "testDesign": "({})",
     }  # fmt: skip
     for name, answer in zip(calls, shell.answers(*(name + rest for name, rest in calls.items())), strict=True):
         assert f"{name} is not available on a real cluster" in answer

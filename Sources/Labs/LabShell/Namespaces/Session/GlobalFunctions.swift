@@ -91,8 +91,8 @@ private let conversion: [Method] = [
 
 let globalFunctions = MemberTable(
     "global", "Functions without a namespace",
-    timeFunctions + [crashAfterMethod, testRaceMethod, measureRequestMethod] + printing + conversion + connecting
-        + shellFunctions
+    timeFunctions + [crashAfterMethod, testRaceMethod, measureRequestMethod, testDesignMethod] + printing + conversion
+        + connecting + shellFunctions
         + scriptFunctions.since(14)
         + [risksFunction]
 )
