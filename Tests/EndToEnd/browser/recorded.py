@@ -111,6 +111,8 @@ class RecordingVisitor:
             return
         with self.page.expect_response("**/data/*"):
             control.press("Home" if is_slider else "Space")
+            if self.page.locator("#controls:not([data-instant])").count():
+                self.page.locator("#controls .try button").press("Enter")
         self.settle()
 
     def act_in_scene(self, some) -> None:

@@ -22,6 +22,8 @@ ENDING = f"{FRONT}tour/#install"
 SOURCE = "https://example.org/owner/shardlab"
 WHEEL = f"{SOURCE}/releases/download/1.0.0/shardlab-1.0.0.whl"
 SITE = "https://example.org/shardlab"
+# Words of the scenes and the page that no card explains.
+JARGON = re.compile(r"all keys|document|app-1|in a call|caller|w: majority|member|candidate|points|Undo")
 
 
 @dataclass
@@ -73,15 +75,23 @@ def test_a_visitor_solves_the_tour(browser, website):
     visitor = RecordingVisitor(browser, website.address)
     page = visitor.page
     visitor.person.open(FRONT)
-    drag(visitor.person, ".orders i:first-child", "a.orders")
+    page.get_by_role("link", name="Put the second server to work").click()
     visitor.wait_for_page()
 
+    hint = page.locator("#constraints .advice")
+    drag(visitor.person, '#scene a[aria-label^="Chunk"]', "#s-shard-02")
+    expect(hint).to_contain_text("Split it first")
+    visitor.divide("Gus")
+    expect(hint).to_contain_text("Half of the names is not half of the orders")
+    assert not JARGON.search(page.locator("body").inner_text())
     visitor.press(visitor.part("Split before Ivy"))
     drag(visitor.person, '#scene a[aria-label^="Chunk from Ivy"]', "#s-shard-02")
     expect(page.locator("#task-count")).to_have_text("1 of 1 done")
     finish_step(visitor, 1)
 
     expect(page.locator("#scene")).to_contain_text("the user gives up after 2 s")
+    expect(page.locator("#scene")).to_contain_text("shard-02")
+    assert not JARGON.search(page.locator("body").inner_text())
     visitor.go_on()
     visitor.try_settings(timeout=0.3)
     expect(page.locator("#tries")).to_contain_text("Too short")
@@ -89,13 +99,15 @@ def test_a_visitor_solves_the_tour(browser, website):
     expect(page.locator("#scene")).to_contain_text("your timeout: 1.2 s")
     finish_step(visitor, 2)
 
+    visitor.press(page.locator("#s-shard-01-b"))
+    expect(hint).to_contain_text("That was a secondary")
     visitor.press(page.locator("#s-shard-01-a"))
-    visitor.press(page.get_by_role("button", name="Kill it"))
     expect(page.locator("#scene")).to_contain_text("won 2 votes")
     visitor.go_on()
     assert "Undo" not in visitor.person.card.inner_text()
     visitor.try_settings(servers=4)
     expect(page.locator("#scene")).to_contain_text("No primary")
+    assert not JARGON.search(page.locator("body").inner_text())
     visitor.try_settings(servers=5)
     finish_step(visitor, 3)
 

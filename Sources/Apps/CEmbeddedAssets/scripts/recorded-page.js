@@ -62,7 +62,7 @@ function adaptHeader(page, { entry }) {
   const logo = page.querySelector('#bar .logo')
   logo.replaceWith(create('span', { className: 'logo' }, ...logo.children))
   const install = create('a', { href: '#install' }, 'Install', create('span', { className: 'saved' }, ' ShardLab'))
-  page.querySelector('#bar .facts').replaceChildren('A recording · ', install)
+  page.querySelector('#bar .facts').replaceChildren('A recorded simulation · ', install)
   page.querySelector('#menu > summary').textContent = 'Contents'
   remove(page, '#menu > div > :not(#keys)')
   page.querySelector('#menu > div').prepend(...[...contents.querySelectorAll('div')].map((lab) => lab.cloneNode(true)))

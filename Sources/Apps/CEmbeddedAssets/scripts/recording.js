@@ -5,11 +5,12 @@ import { adapt, followPage } from './recorded-page.js'
 import { entries, fragmentOf, OutdatedError, Position, viewName } from './recorded-states.js'
 
 const CLOSING = '#install'
-const STARTED_AGAIN = 'In this recording, each new action starts again from the beginning of the card.'
+const STARTED_AGAIN = 'The recording starts again for each action, so your earlier one is undone.'
 const REJOINED = 'The recording continues from the lab’s own solution.'
 const OUTDATED = 'This recording has been updated. Reload the page.'
 const UNREACHABLE = 'The recording could not be loaded. Check your connection, and try again.'
 const NO_FORMS = 'The frame around it blocks forms. Add allow-forms to the sandbox attribute of the iframe.'
+const NOTICE_MS = 6000
 
 let position = null
 // The page starts its cards afresh when this changes, even for the same step number.
@@ -107,6 +108,16 @@ async function followFragment() {
   document.dispatchEvent(new Event('refresh'))
 }
 
+// A notice would otherwise stay until the next reply, also on later cards.
+function hideNoticesLater() {
+  let timer = 0
+  document.addEventListener('page:update', () => {
+    clearTimeout(timer)
+    timer = setTimeout(() => document.getElementById('status').classList.remove('shown'), NOTICE_MS)
+  })
+  document.addEventListener('submit', () => clearTimeout(timer), true)
+}
+
 // Every action is a form, and a sandboxed frame drops its submission without an error.
 function allowsForms() {
   const form = document.body.appendChild(document.createElement('form'))
@@ -139,6 +150,7 @@ export async function start() {
   await Promise.all([import('./site.js'), import('./lab.js')])
   await import('./demo.js')
   followPage(() => position)
+  hideNoticesLater()
   const { setStatus } = await import('./status.js')
   addEventListener('hashchange', () => followFragment().catch((error) => setStatus(explain(error))))
   // The page's scripts set the address after this event.
