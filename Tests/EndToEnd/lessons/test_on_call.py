@@ -128,7 +128,7 @@ def test_a_harmful_repair_passes_without_the_goals_points_and_is_named(program):
     output = play(program, "slow-queries", "new-filter", [*DROP_AND_BUILD, ":check", ":next", ":chart Impact"])
     assert "11 of 14 points" in output
     impact = " ".join(output.rpartition("> :chart Impact")[2].split())
-    assert re.search(r"Had you done nothing, about [\d,]+ In your night [\d,]+", impact)
+    assert re.search(r"Had you done nothing, about [\d,]+ With your actions [\d,]+", impact)
     assert re.search(r"during or after db.orders.createIndex.* 72,000", impact)
     assert "dropIndex" not in impact
 
