@@ -6,6 +6,7 @@ const testProblem = ({ run, ...options }) => measureRequest(run, options).proble
 
 const sampleOrders = [["A-1", "Ada", ["ink", "mug", "pen", "tea"]], ["A-2", "Bo", ["jam", "oil"]], ["A-3", "Cy", ["cup", "hat", "map"]], ["A-4", "Di", ["fig"]]]
 function testOrders(placeOrder, addLine, orderPage) {
+  const manyItems = Array.from({ length: 19 }, (_, i) => "toy " + (i + 10))
   const read = ({ customer, items } = {}) => ({ customer, items: [...items ?? []].sort() })
   const page = (id, customer, items) => ({ title: "The page of order " + id, run: () => read(orderPage(id) ?? {}), returns: { customer, items }, budget: { commands: 1, shards: 1 } })
   const add = (id, item) => ({ title: "adds " + item, run: () => addLine(id, item) })
@@ -14,7 +15,8 @@ function testOrders(placeOrder, addLine, orderPage) {
     store: suffix => sampleOrders.forEach(([id, customer, items]) => { placeOrder(id, customer + suffix); items.forEach(item => addLine(id, item + suffix)) }),
     requests: () => [...sampleOrders.map(order => page(...order)),
       { ...add("A-1", "tea"), title: "Adding a line", budget: { documentsWritten: 2 } },
-      { ...page("A-2", "Bo", ["jam", "jam", "oil"]), setup: add("A-2", "jam").run }],
+      { ...page("A-2", "Bo", ["jam", "jam", "oil"]), setup: add("A-2", "jam").run },
+      { ...page("A-4", "Di", ["fig", ...manyItems]), setup: () => manyItems.forEach(item => addLine("A-4", item)) }],
     races: [testOverlap(add("A-4", "gum"), add("A-4", "nut"), () => testProblem(page("A-4", "Di", ["fig", "gum", "nut"])))]
   })))
 }
@@ -36,6 +38,7 @@ function testReviews(addProduct, addReview, productPage, allReviews) {
     store: suffix => Object.entries(sampleCounts).forEach(([id, count]) => { addProduct(id, "Acme" + suffix); sampleReviews(count).forEach((text, i) => addReview(id, i + 1, text + suffix)) }),
     requests: () => [grownPage(firstWrongCount() ?? 300), ...Object.entries(sampleCounts).map(product => page(...product)),
       list(5), { ...list(300), setup: growTo(300) },
+      { ...list(5), setup: () => addReview("Kettle", 6, "Review 5"), returns: [...sampleReviews(5), "Review 5"] },
       { ...add(300), title: "Adding review 300", setup: growTo(299), budget: { bytesRead: 2000, bytesWritten: 2000 } }],
     races: [testOverlap(add(6), add(7), () => testProblem(list(7)) ?? testProblem(page("Kettle", 7)))]
   })))
@@ -68,13 +71,19 @@ const sampleCustomers = { Ada: 2, Ben: 5, Cem: 1, Dev: 0, Fay: 2 }
 const sampleTickets = count => Array.from({ length: count }, (_, i) => `Ticket ${i + 1}`.padEnd(400))
 function testAccounts(addCustomer, addTicket, accountPage) {
   const read = ({ city, tickets }) => ({ city, tickets: [...tickets ?? []].sort() })
-  const page = (id, count) => ({ title: id + "'s page", run: () => read(accountPage(id) ?? {}), returns: { city: "Oslo", tickets: sampleTickets(count) }, budget: { shards: 1 } })
+  const page = (id, count) => ({ title: id + "'s page", run: () => read(accountPage(id) ?? {}), returns: { city: "Oslo", tickets: sampleTickets(count).sort() }, budget: { shards: 1 } })
   const add = (id, n) => ({ title: "adds ticket " + n, run: () => addTicket(id, sampleTickets(n).at(-1)) })
+  const separateCollections = () => db.getSiblingDB("config").collections.distinct("_id", { _id: /^shop/ }).forEach((ns, i) => {
+    const to = "shard-0" + (1 + i % 3)
+    for (const { min, max, shard } of cluster.chunks(ns)) if (shard != to) sh.moveRange(ns, to, min, max)
+  })
   files.write("result.json", JSON.stringify(testDesign({
     ids: Object.keys(sampleCustomers),
     store: suffix => Object.entries(sampleCustomers).forEach(([id, count]) => { addCustomer(id, "Oslo" + suffix); sampleTickets(count).forEach(text => addTicket(id, text + suffix)) }),
     requests: () => [...Object.entries(sampleCustomers).map(customer => page(...customer)),
-      { ...add("Ben", 6), title: "Adding a ticket", budget: { bytesWritten: 1000 } }, { ...page("Ada", 3), setup: add("Ada", 3).run }],
+      { ...add("Ben", 6), title: "Adding a ticket", budget: { bytesWritten: 1000 } },
+      { ...page("Dev", 0), title: "After some chunks have moved, Dev's page", setup: separateCollections },
+      { ...page("Dev", 30), setup: () => sampleTickets(30).forEach(text => addTicket("Dev", text)) }],
     races: [testOverlap(add("Dev", 1), add("Dev", 2), () => testProblem(page("Dev", 2)))]
   })))
 }
@@ -94,7 +103,7 @@ function testWishes(addProduct, addWish, setStock, wishList) {
       for (const [id, products] of Object.entries(sampleWishes)) products.forEach(product => addWish(id, product))
     },
     requests: () => [sale, ...Object.entries(sampleWishes).map(list => page(...list)),
-      { ...page("Ben", sampleWishes.Ben, { ...sampleStock, Kettle: 8 }), setup: sale.run },
+      ...[8, 0, 12].map(left => ({ ...page("Ben", sampleWishes.Ben, { ...sampleStock, Kettle: left }), setup: () => setStock("Kettle", left) })),
       { ...sale, title: "A sale after 100 more wishes", setup: addGuests },
       { title: "A wish after 100 others", setup: addGuests, run: () => addWish("Gil", "Kettle"), budget: { bytesWritten: 500 } }],
     races: [testOverlap(wish("Lamp"), wish("Radio"), () => testProblem({ ...page("Ben", [...sampleWishes.Ben, "Lamp", "Radio"]), budget: {} }))]
