@@ -20,8 +20,7 @@ LABS = {
     "slow-writes": "orders",
 }
 COMMANDS = Path(__file__).with_name("first_commands.js").read_text()
-
-
+PASSED = "Type :next to continue"
 # What a learner writes instead of the runbooks' example names.
 OWN_NAMES = {
     "checkout": {'"api': '"web', '"search"': '"checkout"', '"edge"': '"lb"'},
@@ -103,7 +102,12 @@ def test_every_runbook_runs_with_the_labs_own_names(program, lab, case):
         replies = records(program, lab, case, [code])
         assert any(reply["type"] == "input" for reply in replies), title
         failures = [reply for reply in replies if reply["type"] in ("error", "refused") or "ok: 0" in str(reply)]
-        assert not failures, title
+        if (case, title) == ("large-customer", "Add shards"):
+            # The runbook announces this refusal, which MongoDB makes too.
+            [refusal] = failures
+            assert "not have enough cardinality" in refusal["text"]
+        else:
+            assert not failures, title
 
 
 @pytest.mark.parametrize("lab", rotation.cases(OWN_NAMES, always=["slow-queries"]))
@@ -142,7 +146,7 @@ def test_time_spent_looking_is_not_counted_as_harm(program):
 def test_scaling_up_makes_room_for_resharding_and_has_to_be_undone(program):
     scaled = ['setTier("M40")', 'sh.reshardCollection("shop.orders", { parcel: "hashed" })']
     assert "only hide the cause" in check_repair(program, "slow-queries", "scatter-gather", scaled)
-    assert "14 of 14 points" in check_repair(program, "slow-queries", "scatter-gather", [*scaled, 'setTier("M30")'])
+    assert PASSED in check_repair(program, "slow-queries", "scatter-gather", [*scaled, 'setTier("M30")'])
 
 
 @pytest.mark.rotating
@@ -162,7 +166,7 @@ def test_larger_servers_may_stay_if_the_load_has_outgrown_the_cluster(program):
 def test_larger_servers_for_a_hot_shard_have_to_be_undone(program):
     scaled = ['setTier("M40")', 'sh.reshardCollection("shop.orders", { customer: "hashed" })']
     assert "only hides the cause" in check_repair(program, "slow-writes", "rising-keys", scaled)
-    assert "14 of 14 points" in check_repair(program, "slow-writes", "rising-keys", [*scaled, 'setTier("M30")'])
+    assert PASSED in check_repair(program, "slow-writes", "rising-keys", [*scaled, 'setTier("M30")'])
 
 
 def test_the_postmortem_lists_the_learners_commands(program):
