@@ -53,6 +53,23 @@ struct ShardWorkTests {
         playground.expectUsable(scene)
     }
 
+    @Test func aBalancerOutsideOfItsWindowIsNotAboutToStart() throws {
+        var playground = try sale()
+        try playground.run(
+            """
+            sh.addShard("shard-03")
+            const activeWindow = { start: "22:00", stop: "23:00" }
+            db.getSiblingDB("config").settings.updateOne({ _id: "balancer" }, { $set: { activeWindow } })
+            sh.startBalancer()
+            load.stop()
+            wait("1m")
+            """)
+        let scene = playground.scene(ShardsScene.self, parts: ["shop.orders"])
+        #expect(scene.caption.contains("its window is closed"))
+        #expect(texts(scene).contains("window closed"))
+        #expect(!playground.scene(ShardsScene.self, parts: ["shop.orders", "no-flags"]).caption.contains("balancer"))
+    }
+
     @Test func clicksAddAShardAndFillItAndTheMovesShowTheirCost() throws {
         var playground = try sale()
         try click("Add a shard", in: &playground)

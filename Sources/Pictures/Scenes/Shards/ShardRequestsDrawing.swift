@@ -106,6 +106,7 @@ struct ShardRequestsDrawing {
             case .offForCollection:
                 (canvas.pick("off for \(scene.data.namespace?.collection ?? "")", narrow: "off"), .warning)
             case .idle: ("idle", .dim)
+            case .working where scene.isWindowClosed: (canvas.pick("window closed", narrow: "closed"), .warning)
             case .working where scene.stalledShard != nil: ("stalled", .warning)
             case .working:
                 (

@@ -123,6 +123,7 @@ extension ShardsScene {
             return "A chunk has just moved from \(data.shards[move.from].name) to \(data.shards[move.to].name)."
         }
         if let name = atlas?.pending.first { return "Atlas is starting the servers of \(name)." }
+        if isWindowClosed { return "The balancer has chunks to move, but its window is closed." }
         if let name = stalledShard.map({ data.shards[$0].name }) {
             guard data.balancer == .working else { return "\(name) is draining, but nothing is moving." }
             return "Draining \(name) has stalled: only jumbo chunks are left, and the balancer skips them."

@@ -48,6 +48,8 @@ package struct ShardsScene: Scene {
     let otherData: [String: OtherData]
     /// A draining shard whose chunks the balancer does not move.
     let stalledShard: Int?
+    /// Whether the balancer has chunks to move, but is outside of its active window.
+    let isWindowClosed: Bool
     let options: [Option]
     /// The documents of all collections on draining shards; nil if no shard is draining.
     let documentsToDrain: Int?
@@ -95,11 +97,14 @@ package struct ShardsScene: Scene {
         stalledShard = Self.stalledShard(in: data)
         documentsToDrain =
             draining.isEmpty ? nil : Self.sizes(on: draining, in: sandbox.cluster).reduce(0) { $0 + $1.count }
+        let waitsForWindow = data.balancer == .working && data.moves.isEmpty && !sandbox.cluster.balancerMayRun
+        isWindowClosed = waitsForWindow && !options.contains(.noFlags)
         if options.contains(.noFlags) {
             for index in (data.axis?.segments ?? []).indices where !options.contains(.jumbo) {
                 data.axis?.segments[index].isJumbo = false
             }
-            if data.balancer == .offForCollection || data.balancer == .working && stalledShard != nil {
+            if data.balancer == .offForCollection || waitsForWindow || data.balancer == .working && stalledShard != nil
+            {
                 data.balancer = .idle
             }
         }
