@@ -84,9 +84,9 @@ def check_repair(program, lab, case, lines):
 def runbooks(text):
     """The code of each runbook in the text of a step, by title."""
     listed = text.partition("Your team's runbooks\n")[2].partition("Undo the emergency measures")[0]
-    titles_and_texts = re.split(r"^  (\S.*)\n", listed, flags=re.MULTILINE)[1:]
+    titles_and_texts = re.split(r"^(\S.*)\n", listed, flags=re.MULTILINE)[1:]
     return {
-        title: textwrap.dedent("".join(re.findall(r"^ {8}.*\n", body, re.MULTILINE)))
+        title: textwrap.dedent("".join(re.findall(r"^ {6}.*\n", body, re.MULTILINE)))
         for title, body in zip(titles_and_texts[::2], titles_and_texts[1::2])}
 
 
@@ -132,7 +132,7 @@ def test_a_harmful_repair_passes_without_the_goals_points_and_is_named(program):
     output = play(program, "slow-queries", "new-filter", [*DROP_AND_BUILD, ":check", ":next", ":chart Impact"])
     assert "11 of 14 points" in output
     impact = " ".join(output.rpartition("> :chart Impact")[2].split())
-    assert re.search(r"Had you done nothing, about [\d,]+ With your actions [\d,]+", impact)
+    assert re.search(r"Had you done nothing \(estimate\) [\d,]+ With your actions [\d,]+", impact)
     assert re.search(r"during or after db.orders.createIndex.* 72,000", impact)
     assert "dropIndex" not in impact
 
@@ -187,15 +187,15 @@ def test_the_postmortem_counts_the_orders_that_a_full_disk_cost(program):
         'const full = db.getSiblingDB("config").shards.findOne({ tags: "UK" })._id',
         'const compact = { compact: "receipts", force: true }',
     ]
-    late_pause = ['wait("20m")', "setImport(false)", "setAuditTrail(false)"]
-    resume = ["setImport(true)", "setAuditTrail(true)"]
+    late_pause = ['wait("20m")', 'pauseJob("import")', 'pauseJob("audit")']
+    resume = ['resumeJob("import")', 'resumeJob("audit")']
     lines = [*names, *late_pause, *repair, *resume, ":check", ":next", ":chart Timeline"]
     output = play(program, "full-disk", "narrow-zone", lines)
     timeline = output.rpartition("Timeline")[2]
     hits = {event: int(hit) for event, hit in re.findall(r"\d\d:\d\d +(\S.*?) +\d+ % +(\d+)", timeline)}
-    assert list(hits)[:3] == ["Alert fired", "First order refused", "setImport(false)"], output[-2000:]
+    assert list(hits)[:3] == ["Alert fired", "First order refused", 'pauseJob("import")'], output[-2000:]
     assert 0 == hits["Alert fired"] < hits["addShardToZone"] < hits["Now"]
-    assert hits["setImport(true)"] == hits["Now"]
+    assert hits['resumeJob("import")'] == hits["Now"]
 
 
 @pytest.mark.parametrize("lab", rotation.cases(OWN_NAMES, always=["slow-queries"]))
