@@ -53,7 +53,8 @@ extension CommandLineTests {
                 let open = Self.open(checks + builtIn, in: lines)
                 let held = Self.held(checks, in: lines)
                 let changesScenario = lines.contains { $0.contains("You changed the lab's scenario") }
-                let fails = Set(wrong.fails.map { Self.shownTitle($0, in: step) }).union(
+                let named = wrong.fails.filter { !step.goals.map(\.title).contains($0) }
+                let fails = Set(named.map { Self.shownTitle($0, in: step) }).union(
                     changesScenario ? step.taskChecks.map(\.title) : [])
                 #expect(open == fails, "\(id): \(wrong.name)")
                 #expect(held == Set(checks).subtracting(fails), "\(id): \(wrong.name)")

@@ -115,6 +115,7 @@ SAMPLES = [
     ),
     ("controls", "{ run: 'print(${a})', start: now, settings: [{ name: a, label: A, text: Your name }] }"),
     ("goal", "{ value: cluster.shards().length, better: lower, unit: shards }"),
+    ("goal", "{ value: cluster.shards().length, better: lower, par: 2 }"),
     ("quantity", "{ value: cluster.shards().length, unit: shards, label: serve, atLeast: 2, marks: share }"),
     ("quantity", "{ value: cluster.shards().length, label: serve, atMost: 2 }"),
     ("quantity", "{ value: cluster.shards().length, label: serve }"),

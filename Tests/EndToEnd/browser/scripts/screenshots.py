@@ -104,6 +104,7 @@ SCENES = {
     "scalers": Moment("elastic/resource-scaling", 2, command=":try up=70 down=40"),
     "regions": Moment("mongodb/regional-reads", 1),
     "transactions": Moment("elastic/transactions", 1),
+    "documents": Moment("mongodb/modelling", 3),
     "race": Moment(None, command=RACE, query="scene=race"),
     "cloud": Moment("scale-out/setup", 2),
     "account": Moment("scale-out/setup", 3, command=":restart"),
