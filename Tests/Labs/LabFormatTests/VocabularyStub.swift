@@ -18,6 +18,7 @@ extension Vocabulary {
             types: [
                 "sh": table([
                     "addShard": method, "shardCollection": method, "stopBalancer": method, "getBalancerState": method,
+                    "startBalancer": method,
                 ]),
                 "load": table([
                     "start": method, "p95": method, "joined": method, "errors": method, "batchesBefore": method,
