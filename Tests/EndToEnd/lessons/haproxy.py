@@ -7,7 +7,7 @@ import socket
 from collections.abc import Mapping
 from pathlib import Path
 
-from support.mongodb import free_ports
+from support.ports import free_ports
 from support.tools import require
 from support.waiting import TIMEOUT
 

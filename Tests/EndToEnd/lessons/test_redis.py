@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from support.mongodb import free_ports
+from support.ports import free_ports
 from support.tools import require
 from support.waiting import TIMEOUT, eventually
 

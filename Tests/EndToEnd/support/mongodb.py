@@ -5,7 +5,6 @@ with RealCluster(shards=2) as cluster:
 """
 
 import contextlib
-import socket
 import subprocess
 import tempfile
 from collections.abc import Callable, Iterable, Mapping
@@ -15,6 +14,7 @@ from typing import Any, Self
 
 import pymongo
 
+from .ports import free_ports
 from .tools import require
 from .waiting import eventually
 
@@ -164,16 +164,3 @@ def connect(port: int) -> pymongo.MongoClient:
 
 def addresses(ports: Iterable[int]) -> str:
     return ",".join(f"127.0.0.1:{port}" for port in ports)
-
-
-def free_ports(count: int) -> list[int]:
-    """Adjacent loopback ports that are free now."""
-    for _ in range(100):
-        with contextlib.ExitStack() as stack, contextlib.suppress(OSError, OverflowError):
-            sockets = [stack.enter_context(socket.socket()) for _ in range(count)]
-            sockets[0].bind(("127.0.0.1", 0))
-            first = sockets[0].getsockname()[1]
-            for offset in range(1, count):
-                sockets[offset].bind(("127.0.0.1", first + offset))
-            return list(range(first, first + count))
-    raise RuntimeError(f"could not find {count} adjacent free ports")

@@ -20,7 +20,8 @@ import pymongo
 import pytest
 import yaml
 from support.hosts import HostShell
-from support.mongodb import addresses, free_ports
+from support.mongodb import addresses
+from support.ports import free_ports
 from support.paths import ROOT
 from support.tools import require
 from support.waiting import TIMEOUT

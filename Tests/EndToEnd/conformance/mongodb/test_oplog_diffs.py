@@ -4,7 +4,7 @@ import contextlib
 import json
 
 from support.hosts import HostShell
-from support.mongodb import free_ports
+from support.ports import free_ports
 
 from .machines import RealMachine, SimulatedMachine
 

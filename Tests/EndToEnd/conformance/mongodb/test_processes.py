@@ -3,7 +3,8 @@
 import re
 
 import pytest
-from support.mongodb import FAST_ELECTIONS, free_ports
+from support.mongodb import FAST_ELECTIONS
+from support.ports import free_ports
 
 from .machines import LOOPBACK
 

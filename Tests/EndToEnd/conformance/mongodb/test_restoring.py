@@ -5,7 +5,7 @@ import re
 
 import pytest
 import yaml
-from support.mongodb import free_ports
+from support.ports import free_ports
 from support.paths import ROOT
 from support.sandbox import Sandbox
 

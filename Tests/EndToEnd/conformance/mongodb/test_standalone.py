@@ -2,7 +2,8 @@
 
 import re
 
-from support.mongodb import FAST_ELECTIONS, free_ports
+from support.mongodb import FAST_ELECTIONS
+from support.ports import free_ports
 
 from .machines import LOOPBACK
 from .test_processes import slow_with_mongodb
