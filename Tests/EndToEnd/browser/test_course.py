@@ -66,7 +66,7 @@ def test_catalogue_starts_with_the_course(shared_site):
         re.search(r'href="/labs/([^"]+)', page)[1]
         == "scale-out/overview?course=sharding"
     )
-    assert "card locked" not in page and "Builds on “Node discovery and health”" in page
+    assert "card locked" not in page and "Builds on “Choose a shard key”" in page
     for labs, course in (
         (["mongodb/sharded-cluster", "mongodb/shard-keys"], "mongodb-at-scale"),
         (["elastic/consensus", "mongodb/safe-writes"], "sharding"),
