@@ -1,6 +1,7 @@
 """`shardlab export --playable` for an author's own labs."""
 
 import gzip
+import os
 import re
 from pathlib import Path
 
@@ -250,6 +251,10 @@ def test_an_open_page_asks_for_a_reload_after_another_export(browser, program, t
     lab = "---\ntitle: Sums\n---\n" + "".join(f"\n## Step {n}\n\n```quiz\nask: Sum?\ntext: one\n```\n" for n in "ab")
     write_lab(program.folder, lab)
     program.output(*RECORD, "site")
+    # Last-Modified has whole seconds. If both exports fell into the same one, the reload would get a 304.
+    page = program.folder / "site/index.html"
+    earlier = page.stat().st_mtime - 2
+    os.utime(page, (earlier, earlier))
     with serve_files(program.folder / "site") as address:
         visitor = RecordingVisitor(browser, address)
         visitor.open("/")
