@@ -167,7 +167,8 @@ extension CommandLineTests {
             let rows = try shardlab.read("good.jsonl").split(separator: "\n").map(String.init)
             // Lines of an earlier engine are replayed to the end, whatever they recorded.
             let head = rows[0].replacing(/"behaviour":\d+/, with: "\"behaviour\":0")
-            let loops = (1...60).map { number in
+            // Each loop runs until the shell stops it, so together they must outlast the limit on any machine.
+            let loops = (1...1000).map { number in
                 rows[1].replacing("db.items.insertOne({ _id: 1 })", with: "while (true) {}")
                     .replacing("\"n\":1", with: "\"n\":\(number)")
             }
