@@ -49,8 +49,9 @@ def other_computer(exam, browser):
 
 
 def seconds_left(person):
-    minutes, seconds = re.match(r"(\d+):(\d+) left", person.page.get_by_role("timer").inner_text()).groups()
-    return 60 * int(minutes) + int(seconds)
+    text = person.page.get_by_role("timer").inner_text()
+    hours, minutes, seconds = re.match(r"(?:(\d+):)?(\d+):(\d+) left", text).groups(default="0")
+    return 3600 * int(hours) + 60 * int(minutes) + int(seconds)
 
 
 def ask_for_time(*people):

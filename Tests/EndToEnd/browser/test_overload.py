@@ -74,9 +74,10 @@ def test_queued_input_runs_once_when_the_overload_ends(browser, program):
         person.button("Run").last.click()
         person.page.wait_for_selector("#status.shown:has-text('is queued')")
 
-        for other in others:
-            other.press("stop", status=200)
-        assert [stopped.result().status for stopped in inputs] == [409] * count
+        # On a fast machine, the first inputs can reach the shell's limit on steps before they are stopped.
+        stops = [other.press("stop", status=None).status for other in others]
+        outcomes = {(stop, sent.result().status) for stop, sent in zip(stops, inputs)}
+        assert outcomes - {(303, 303)} == {(200, 409)}
         person.wait()
         assert len(person.answers) == 2 and person.clock == "2:15:00"
         assert "is queued" not in person.status
