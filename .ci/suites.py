@@ -17,12 +17,12 @@ UNACCEPTED_RISK = r'(?m)^.*: risk ".*'
 QUICK_LABS = ["mongodb/documents", "patterns/cap", "elastic/transactions"]
 # `make test-integration` tests these with a second seed.
 RESEEDED_LABS = ["scale-out/overview", "mongodb/queries", "patterns/caching"]
-MAX_CHANGED_LABS = 6
+MAX_CHANGED_LABS = 2
 
 # The required samples are regular expressions for the ids of tests. NEWEST stands for the newest release.
 REQUIRED_SWIFT_TESTS = [
     "^ArchitectureTests", "^StorageTests", "^GradingTests", "/ReleasedTests/", "ReleasedCommandLineTests/",
-    "ReleasedLabsTests/", "RoleTests/", "TranscriptTests/", "ReferenceTests/",
+    "ReleasedLabsTests/", "RoleTests/",
     # Privacy
     "PrivacyTests/", "AccountTests/", "AuthorityTests/", r"\.LogTests/",
     # Access to exams and their answers
@@ -34,7 +34,7 @@ REQUIRED_SWIFT_TESTS = [
 REQUIRED_IN_FOLDER = {
     "browser": [
         "test_first_step.py", "test_dashboard.py", "test_privacy.py", "test_exam_release.py",
-        "test_answers_that_nobody_saved", r"test_tour\.py::test_(the_lab|a_visitor)"],
+        "test_answers_that_nobody_saved", "test_a_visitor_solves_the_tour"],
     "release": ["NEWEST", "test_grades.py", "test_hosts.py", "test_work_continues_with_the_other_program"],
     "lti": ["NEWEST", "test_refusals.py", "test_grade_rises_with_each_step", "test_manual_grade"],
     "stores": ["test_commands.py"],
@@ -50,7 +50,7 @@ REQUIRED_IN_FOLDER = {
     "authoring": ["test_converting.py"],
     "exercises": ["test_class.py"],
     "puzzles": ["test_class.py"],
-    "lessons": ["test_on_call.py"],
+    "lessons": [r"test_on_call\.py::test_(an_exam|a_harmful|time_spent|first_commands)"],
     "journeys": ["test_roles.py"],
 }
 

@@ -247,7 +247,7 @@ def test_integration_has_every_folder_and_proves_every_lab_once(suites):
     assert sorted(lab for batch in batches for lab in batch.command[2:-1]) == LAB_IDS
 
 
-def test_the_six_labs_that_changed_last_are_required(suites, checkout, monkeypatch):
+def test_the_two_labs_that_changed_last_are_required(suites, checkout, monkeypatch):
     monkeypatch.chdir(checkout)
     (checkout / "labs/t").mkdir(parents=True)
     for name in [*"abcdefgh", "a.test", "enhancements"]:
@@ -255,7 +255,7 @@ def test_the_six_labs_that_changed_last_are_required(suites, checkout, monkeypat
         subprocess.run(["git", "add", "labs"], check=True)
         commit(checkout, name)
     required, *_ = suites["strict"](suites["lab_ids"]()).batching.split(random.Random(1))
-    assert required.command[2:-1] == [f"t/{name}" for name in "adefgh"]
+    assert required.command[2:-1] == [f"t/{name}" for name in "ah"]
 
 
 @pytest.mark.parametrize(("keys", "status"), [("", 1), ("accepts: { weak-write-concern: It is a test. }", 0)])
