@@ -7,9 +7,9 @@ from enum import Enum
 
 SKIPPED_IN_PYTEST = re.compile(r"SKIPPED \[(?P<count>\d+)\] \S+: (?P<reason>.*)")
 SKIPPED_IN_SWIFT = re.compile(r'➜ Test .*? skipped(?:\.|: "(?P<reason>.*)")$')
-# pytest's summary, pytest's progress, Swift Testing, `shardlab test`, and the swarms and the fuzzer.
-FAILED_TEST = re.compile(
-    r"(FAILED|ERROR) \S+::|[.sxX]*[FE][.sxXFE]*( +\[ *\d+%\])?$|✘ |.* \d+ of [\d,]+ tests? failed|seed \d+(:| failed)")
+# pytest's summary, Swift Testing, `shardlab test`, and the swarms and the fuzzer.
+FAILED_TEST = re.compile(r"(FAILED|ERROR) \S+::|✘ |.* \d+ of [\d,]+ tests? failed|seed \d+(:| failed)")
+FAILURE_IN_PYTEST_PROGRESS = re.compile(r"[.sxX]*[FE][.sxXFE]*( +\[ *\d+%\])?$")
 PASSED_OR_SKIPPED_TEST = re.compile(r"[✔➜] ")
 # The arguments of a test case can span several lines.
 STARTED_TEST = re.compile(r"^◇ .*? started\.$", re.DOTALL | re.MULTILINE)
@@ -19,6 +19,8 @@ ENDED_SWIFT_TEST = re.compile(
 PASSED_IN_PYTEST = re.compile(r"\b\d+ passed\b")
 # .ci/run sets the deadline to this minute of its run, so the deadline tells when it started.
 DEADLINE_MINUTE = 87
+# The summary repeats this many lines about the failed tests of a suite, because a log may be cut to its end.
+MAX_REPEATED_FAILURES = 4
 
 
 class Status(Enum):
@@ -37,6 +39,7 @@ class Result:
     seconds: float | None = None
     cpu_seconds: float = 0
     skipped_tests: Counter[str] = field(default_factory=Counter)
+    failed_tests: list[str] = field(default_factory=list)
 
     def __str__(self) -> str:
         times = "" if self.seconds is None else f"{self.seconds:.0f} s {self.cpu_seconds:5.0f} s CPU"
@@ -55,7 +58,8 @@ def combine(batches: list[tuple[Result, int]], unit: str) -> Result:
         summary += f" in batches that passed; {failures[0]}"
     return Result(
         results[0].name, status, summary, sum(result.seconds or 0 for result in results),
-        sum(result.cpu_seconds for result in results), sum((result.skipped_tests for result in results), Counter()))
+        sum(result.cpu_seconds for result in results), sum((result.skipped_tests for result in results), Counter()),
+        [line for result in results for line in result.failed_tests])
 
 
 class Output:
@@ -68,8 +72,12 @@ class Output:
         return "".join(self.lines[-1:])
 
     @property
+    def failed_tests(self) -> list[str]:
+        return [line for line in self.lines if FAILED_TEST.match(line)]
+
+    @property
     def has_failed_test(self) -> bool:
-        return any(FAILED_TEST.match(line) for line in self.lines)
+        return bool(self.failed_tests) or any(FAILURE_IN_PYTEST_PROGRESS.match(line) for line in self.lines)
 
     @property
     def has_only_skipped(self) -> bool:
@@ -103,6 +111,8 @@ def print_summary(results: list[Result], seconds: float) -> None:
         print(f"Skipped {count} {'test' if count == 1 else 'tests'}: {reason}")
     for result in results:
         print(result)
+        for line in result.failed_tests[:MAX_REPEATED_FAILURES]:
+            print(f"{'':10}{line[:200]}")
     names = {status: [result.name for result in results if result.status == status] for status in Status}
     passed = names.pop(Status.PASSED)
     parts = [f"{len(passed)} of {len(results)} passed{' in full' if names[Status.PARTIAL] else ''}"]

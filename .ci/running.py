@@ -89,13 +89,15 @@ class Run:
         status, summary = self.verdict(code, self.read_output(), has_hung)
         self.stop()
         output = self.read_output()
+        failed_tests: list[str] = []
         if status == Status.FAILED:
+            failed_tests = output.failed_tests
             self.print_failure(summary, output)
         cpu_seconds = cpu_seconds_of_children() - cpu_before
         seconds = time.monotonic() - self.start
         if status == Status.PARTIAL:
             print(f"Stopped {self.job.name} after {seconds:.0f} s", flush=True)
-        return Result(self.job.suite.name, status, summary, seconds, cpu_seconds, output.skipped_tests)
+        return Result(self.job.suite.name, status, summary, seconds, cpu_seconds, output.skipped_tests, failed_tests)
 
     def print_failure(self, summary: str, output: Output) -> None:
         lines = [self.heading.strip()] if len(self.heading) <= MAX_PRINTED_COMMAND else []

@@ -144,6 +144,16 @@ def test_one_failed_batch_fails_its_suite(checkout):
     assert summary(result)[0] == "FAILED one 2 of 3 tests ran in batches that passed; broken"
 
 
+def test_summary_names_the_failed_tests_of_every_batch(checkout):
+    swift = "✘ Test a() recorded an issue at A.swift:3:9"
+    python = "FAILED test_b.py::test_b - assert 1 == 2"
+    batches = [f"printf '%s\\n' 'details' '{line}' '1 failed'; false" for line in (swift, python)]
+    result = run(checkout, {"one": batches}, *DEADLINES)
+    assert summary(result)[:4] == [
+        "FAILED one 0 of 2 tests ran in batches that passed; 1 failed", f" {swift}", f" {python}",
+        "FAILED total 0 of 1 passed; failed: one"]
+
+
 def test_suite_without_a_required_test_fails(checkout):
     result = run(checkout, {"one": []}, *DEADLINES)
     assert summary(result)[0] == "FAILED one no test matches the required pattern ^renamed$"
