@@ -19,6 +19,11 @@ struct StoreSizeTests {
     /// Merging and deleting are rare, and invalidate the cached schedules of all classes.
     private static let invalidation = "UPDATE class SET schedule_revision = ?1 WHERE TRUE"
 
+    private struct Usage {
+        var steps: Int = 0
+        var runs: Int = 0
+    }
+
     @Test("Learners and instructors")
     func members() async throws {
         let grown: [String] = try await Self.growingStatements { small in
@@ -91,24 +96,37 @@ struct StoreSizeTests {
             let small = try await SmallClass()
             _ = try await small.site.get(SmallClass.lab + "?seed=7", headers: small.assistant.headers)
             if isFilled { try fill(small.classes) }
-            let before: [String: Int] = try steps(in: small.classes.progress)
+            let before: [String: Usage] = try usage(in: small.classes.progress)
             try await work(small)
-            costs.append(try steps(in: small.classes.progress).merging(before, uniquingKeysWith: -))
+            costs.append(steps(from: before, to: try usage(in: small.classes.progress)))
         }
         try #require(costs[0].count > 10)
         return costs[1].filter { sql, steps in steps > (costs[0][sql] ?? 0) + tolerance && !sql.contains("sqlite_") }
             .keys.sorted()
     }
 
+    /// A slow input polls for a stop signal and announces itself, so a busy machine runs those statements more often.
+    /// For them, this is the average of one run.
+    private static func steps(from before: [String: Usage], to after: [String: Usage]) -> [String: Int] {
+        var steps: [String: Int] = [:]
+        for (sql, end) in after {
+            let start: Usage = before[sql] ?? Usage()
+            let divisor: Int = sql.contains("running_input") ? max(end.runs - start.runs, 1) : 1
+            steps[sql] = (end.steps - start.steps) / divisor
+        }
+        return steps
+    }
+
     /// By statement, with lists of ids left out.
-    private static func steps(in store: DataStore) throws -> [String: Int] {
+    private static func usage(in store: DataStore) throws -> [String: Usage] {
         try store.read { db in
-            var steps: [String: Int] = [:]
-            for row in try Row.fetchAll(db, sql: "SELECT sql, nstep FROM sqlite_stmt") {
+            var usage: [String: Usage] = [:]
+            for row in try Row.fetchAll(db, sql: "SELECT sql, nstep, run FROM sqlite_stmt") {
                 let sql: String = try row.decode(String.self, atIndex: 0).replacing(/\d{4,}/, with: "ID")
-                steps[sql, default: 0] += try row.decode(Int.self, atIndex: 1)
+                usage[sql, default: Usage()].steps += try row.decode(Int.self, atIndex: 1)
+                usage[sql, default: Usage()].runs += try row.decode(Int.self, atIndex: 2)
             }
-            return steps
+            return usage
         }
     }
 
