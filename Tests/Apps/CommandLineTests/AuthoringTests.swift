@@ -125,6 +125,24 @@ extension CommandLineTests {
             }
         }
 
+        @Test("A failure in a test file is reproduced with its lab")
+        func failureInTestFile() throws {
+            try withShardlab { shardlab in
+                try shardlab.write(Shardlab.lab, to: "labs/sample/shop.md")
+                let tests = """
+                    ## Fill it
+
+                    ```shell wrong "one item" fails="An item"
+                    db.items.insertOne({ _id: 1 })
+                    ```
+                    """
+                try shardlab.write(tests, to: "labs/sample/shop.test.md")
+                let output = try shardlab("test", "labs/sample/shop.md").output
+                #expect(output.hasPrefix("labs/sample/shop.test.md:3: "))
+                #expect(output.contains("To reproduce: shardlab run labs/sample/shop.md --learner learner-1 "))
+            }
+        }
+
         @Test("Watch mode reruns the test when a file is written or replaced")
         func watching() throws {
             try withShardlab { shardlab in

@@ -22,7 +22,7 @@ struct TestFinding {
         let test = "\(step)\(result.kind.name) \"\(result.subject)\" (\(learner)): "
         text = "\(path):\(result.line): \(result.kind == .lint ? "" : test)\(message)"
         let isKnown = library.folder(ofLab: result.lab)?.path(result.lab + ".md") == report.path
-        let lab = isKnown ? result.lab : path
+        let lab = isKnown ? result.lab : paths.shown(report.path)
         reproduction = Self.command(result, lab: lab, in: library).map { "To reproduce: \($0)" }
     }
 
