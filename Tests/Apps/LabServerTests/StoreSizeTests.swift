@@ -96,7 +96,7 @@ struct StoreSizeTests {
             let small = try await SmallClass()
             _ = try await small.site.get(SmallClass.lab + "?seed=7", headers: small.assistant.headers)
             if isFilled { try fill(small.classes) }
-            let before: [String: Usage] = try usage(in: small.classes.progress)
+            let before = try usage(in: small.classes.progress)
             try await work(small)
             costs.append(steps(from: before, to: try usage(in: small.classes.progress)))
         }
@@ -110,8 +110,8 @@ struct StoreSizeTests {
     private static func steps(from before: [String: Usage], to after: [String: Usage]) -> [String: Int] {
         var steps: [String: Int] = [:]
         for (sql, end) in after {
-            let start: Usage = before[sql] ?? Usage()
-            let divisor: Int = sql.contains("running_input") ? max(end.runs - start.runs, 1) : 1
+            let start = before[sql] ?? Usage()
+            let divisor = sql.contains("running_input") ? max(end.runs - start.runs, 1) : 1
             steps[sql] = (end.steps - start.steps) / divisor
         }
         return steps
