@@ -1020,34 +1020,38 @@ static const unsigned char file_253[] = {
 };
 
 static const unsigned char file_254[] = {
-#embed "released/0.2.0.tar.gz"
+#embed "released/0.13.0.tar.gz"
 };
 
 static const unsigned char file_255[] = {
-#embed "released/0.3.0.tar.gz"
+#embed "released/0.2.0.tar.gz"
 };
 
 static const unsigned char file_256[] = {
-#embed "released/0.4.0.tar.gz"
+#embed "released/0.3.0.tar.gz"
 };
 
 static const unsigned char file_257[] = {
-#embed "released/0.5.0.tar.gz"
+#embed "released/0.4.0.tar.gz"
 };
 
 static const unsigned char file_258[] = {
-#embed "released/0.6.0.tar.gz"
+#embed "released/0.5.0.tar.gz"
 };
 
 static const unsigned char file_259[] = {
-#embed "released/0.7.0.tar.gz"
+#embed "released/0.6.0.tar.gz"
 };
 
 static const unsigned char file_260[] = {
-#embed "released/0.8.0.tar.gz"
+#embed "released/0.7.0.tar.gz"
 };
 
 static const unsigned char file_261[] = {
+#embed "released/0.8.0.tar.gz"
+};
+
+static const unsigned char file_262[] = {
 #embed "released/0.9.0.tar.gz"
 };
 
@@ -1306,14 +1310,15 @@ static const struct bundled_file files[] = {
     {"released/0.10.0.tar.gz", file_251, sizeof file_251},
     {"released/0.11.0.tar.gz", file_252, sizeof file_252},
     {"released/0.12.0.tar.gz", file_253, sizeof file_253},
-    {"released/0.2.0.tar.gz", file_254, sizeof file_254},
-    {"released/0.3.0.tar.gz", file_255, sizeof file_255},
-    {"released/0.4.0.tar.gz", file_256, sizeof file_256},
-    {"released/0.5.0.tar.gz", file_257, sizeof file_257},
-    {"released/0.6.0.tar.gz", file_258, sizeof file_258},
-    {"released/0.7.0.tar.gz", file_259, sizeof file_259},
-    {"released/0.8.0.tar.gz", file_260, sizeof file_260},
-    {"released/0.9.0.tar.gz", file_261, sizeof file_261},
+    {"released/0.13.0.tar.gz", file_254, sizeof file_254},
+    {"released/0.2.0.tar.gz", file_255, sizeof file_255},
+    {"released/0.3.0.tar.gz", file_256, sizeof file_256},
+    {"released/0.4.0.tar.gz", file_257, sizeof file_257},
+    {"released/0.5.0.tar.gz", file_258, sizeof file_258},
+    {"released/0.6.0.tar.gz", file_259, sizeof file_259},
+    {"released/0.7.0.tar.gz", file_260, sizeof file_260},
+    {"released/0.8.0.tar.gz", file_261, sizeof file_261},
+    {"released/0.9.0.tar.gz", file_262, sizeof file_262},
 };
 
 size_t bundled_file_count(void) { return sizeof files / sizeof files[0]; }

@@ -6,7 +6,7 @@ import LabShell
 ///
 /// It goes up by one whenever a rule of the simulation, the shell or the scoring changes; the golden traces fail until it does.
 package enum Behaviour {
-    package static let current = 22
+    package static let current = 23
 }
 
 /// How inputs are interpreted under a behaviour version. A recorded input keeps the meaning that it had when the

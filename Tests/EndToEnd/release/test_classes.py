@@ -22,7 +22,7 @@ from support.visitor import Visitor
 VERSIONS = sorted((file.parent.name for file in RELEASED.glob("*/links.json")),
                   key=lambda version: [int(part) for part in version.split(".")])
 # The releases that began with an empty store.
-FRESH = {"0.3.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0"}
+FRESH = {"0.3.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0", "0.13.0"}
 # The releases whose stores no other continued. Together they have all work.
 FINAL = {version for version, later in pairwise(VERSIONS) if later in FRESH} | {VERSIONS[-1]}
 POSTGRES_DUMP = "store.pgdump.sql.xz"
@@ -41,9 +41,10 @@ ENDED_ATTEMPTS["0.8.0"] = ENDED_ATTEMPTS["0.7.0"] = ENDED_ATTEMPTS["0.6.0"]
 ENDED_ATTEMPTS["0.9.0"] = {("Learner B", "orchard/exam")}
 ENDED_ATTEMPTS["0.10.0"] = {("Learner B", "bakery/exam")}
 ENDED_ATTEMPTS["0.11.0"] = {("Learner B", "dairy/exam"), ("Learner C", "dairy/exam")}
-ENDED_ATTEMPTS["0.12.0"] = {(f"Learner {letter}", "bakery/exam") for letter in "BCD"}
+ENDED_ATTEMPTS["0.13.0"] = ENDED_ATTEMPTS["0.12.0"] = {(f"Learner {letter}", "bakery/exam") for letter in "BCD"}
 # Exams that ended without an input. They have a grade of 0, but nothing to verify.
 EMPTY_EXAMS = {"0.11.0": {("Learner C", "dairy/exam")}, "0.12.0": {("Learner D", "bakery/exam")}}
+EMPTY_EXAMS["0.13.0"] = EMPTY_EXAMS["0.12.0"]
 # The fixtures for files that only some releases recorded.
 OPTIONAL_FILES = {
     "unfinished": "unfinished.json", "mistakes": "mistakes.json", "skills": "skills.json", "downloads": "files.json"}
