@@ -1,6 +1,5 @@
 import CloudPlatform
 import LabFormat
-import LabShell
 
 /// The version of everything that affects the result of a replay.
 ///
@@ -51,13 +50,8 @@ struct InputRules: Sendable {
     var countsRepeatedRisks: Bool { behaviour >= 22 }
     /// Whether `:next` is refused if the next step would start with a broken constraint.
     var refusesDeadEnds: Bool { behaviour >= 22 }
-
-    var shell: ShellRules { ShellRules(behaviour: behaviour) }
-    /// The rules of checks, which may run a learner's function or parse their file. Nil for the newest rules.
-    func legacyChecks(parsingFile: Bool) -> ShellRules? {
-        guard behaviour <= 21 else { return nil }
-        return ShellRules(behaviour: parsingFile ? max(behaviour, 20) : 21)
-    }
+    /// Whether a sandbox with hosts runs lines such as `mongod --port 27000`.
+    var takesCommandLines: Bool { behaviour >= 19 }
 
     /// The rules of the sandbox in which a lab runs.
     func simulation(for lab: Lab) -> SimulationRules {

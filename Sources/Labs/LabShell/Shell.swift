@@ -8,7 +8,8 @@ import SimKernel
 /// their identity in it.
 package struct Shell: Sendable {
     var state: ShellState
-    package var rules = ShellRules()
+    /// False only while an input is replayed that was recorded before hosts had command lines.
+    package var allowsCommandLines: Bool = true
     /// Whether the lab's author wrote the next input. Such code can read secrets, and its changes are the lab's own.
     package var runsLabCode = false
     /// Otherwise `fork` fails.
@@ -122,7 +123,7 @@ package struct Shell: Sendable {
             state: held, world: world, startSnapshot: start, limits: limits, isCheck: isCheck,
             meter: meter, eachSecond: eachSecond)
         held = ShellState(database: "")
-        (machine.rules, machine.runsLabCode) = (rules, runsLabCode)
+        machine.runsLabCode = runsLabCode
         machine.allowsForks = allowsForks
         var result = ShellResult()
         meter.measure {

@@ -21,9 +21,7 @@ package struct Platform: Sendable {
     package internal(set) var trace = TraceHash()
     /// False before Atlas has created the cluster and after it was deleted: nothing answers then.
     package internal(set) var hasCluster: Bool
-    package internal(set) var rules = SimulationRules() {
-        didSet { traffic.rules = rules.traffic }
-    }
+    package internal(set) var rules = SimulationRules()
 
     var queue = EventQueue<PlatformEvent>()
     var generator: Generator
@@ -110,9 +108,7 @@ package struct Platform: Sendable {
         case .clusterCreated: finishCreation(cluster: &cluster)
         case .shardReady: finishShard(cluster: &cluster)
         case .tierReady: watchTier(cluster: &cluster)
-        case .databaseTick:
-            let sharesConnections = rules.sharesDatabaseConnections
-            withDatabases { $0.tick(sharesConnections: sharesConnections) }
+        case .databaseTick: withDatabases { $0.tick() }
         case .clusterDeleted: finishDeletion(cluster: &cluster)
         case .regionMessage(let store, let message): deliver(store: store, message: message)
         case .regionComparison(let store): compareLeaders(store: store)

@@ -57,8 +57,7 @@ struct ShardReading {
 extension Platform {
     /// The disk usage that statistics and metrics show.
     func usedGB(_ reading: ShardReading) -> Double {
-        let isFull = reading.hasFullDiskFault && rules.cluster.fullDiskAffectsLoads
-        return isFull ? Double(hardware[reading.name].diskGB) : reading.diskUsedGB
+        reading.hasFullDiskFault ? Double(hardware[reading.name].diskGB) : reading.diskUsedGB
     }
 
     func describeDisks(to cluster: inout Cluster) {

@@ -27,12 +27,12 @@ package struct DatabaseRegistry: Sendable, Subsystem {
     }
 
     /// All databases advance by one tick.
-    package mutating func tick(sharesConnections: Bool) {
+    package mutating func tick() {
         isTicking = !all.isEmpty
         guard isTicking else { return }
         outbox.schedule(.tick, at: now + ReplicatedDatabase.tick)
         for index in all.indices {
-            all[index].run(until: now, sharesConnections: sharesConnections)
+            all[index].run(until: now)
             publishEvents(index)
         }
     }

@@ -78,9 +78,9 @@ package struct ReplicatedDatabase: Sendable {
     }
 
     /// Runs one tick.
-    mutating func run(until now: Micros, sharesConnections: Bool) {
+    mutating func run(until now: Micros) {
         advanceMembers(now)
-        takeRequests(now, sharesConnections: sharesConnections)
+        takeRequests(now)
         work(member: primaryIndex)
         ship(now)
         for index in members.indices where members[index].id != primary { work(member: index) }

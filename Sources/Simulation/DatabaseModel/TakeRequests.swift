@@ -3,10 +3,9 @@ import SimKernel
 
 /// Routes client requests through the balancer to the members.
 extension ReplicatedDatabase {
-    mutating func takeRequests(_ now: Micros, sharesConnections: Bool) {
+    mutating func takeRequests(_ now: Micros) {
         let (reads, writes) = load.next(Self.tick)
-        let competing = sharesConnections ? reads : 0
-        takeWrites(routeStalePrimaryWrites(writes, among: competing, now), among: competing, now)
+        takeWrites(routeStalePrimaryWrites(writes, among: reads, now), among: reads, now)
         takeReads(reads)
     }
 

@@ -5,8 +5,6 @@ package import SimKernel
 package struct ElasticStore: Subsystem, Sendable {
     private let indirectPassing = IndirectPassing()
     package var now: Micros
-    /// Whether an HPA without `behavior` uses the default policies, as in earlier releases.
-    package var assumesPodBehavior = false
     package var outbox = Outbox<ElasticEvent>()
     package internal(set) var nodes: NodeRegistry
     package internal(set) var data: PartitionMap = .empty

@@ -94,9 +94,11 @@ package struct Cluster: Sendable {
     var hasDefaultCollations = false
     /// The size of all writes so far, from which the growth of the stored data can be estimated.
     package internal(set) var writtenBytes: Int64 = 0
-    package var rules = ClusterRules() {
-        didSet { servers.rules = rules }
-    }
+    package var rules = ClusterRules()
+    /// Tests turn this off, to compare computed reads with scans on the same plans.
+    var computesBulkReads: Bool = true
+    /// Set while `shardCollection(_:hashing:chunks:)` runs.
+    var requestedChunkCount: Int?
     /// Whether injected faults are left out of the timeline and of summaries, so that only their effects show.
     package var hidesFaults = false
     /// The documents per second that each shard scans for new indexes; nil if createIndexes takes effect at once.

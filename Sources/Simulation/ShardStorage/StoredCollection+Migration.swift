@@ -17,13 +17,11 @@ package struct RangePayload: Sendable {
 
 extension StoredCollection {
     /// Copies the documents of a range, for a migration.
-    package func payload(of range: KeyRange, keyIndex: String, skippingDuplicates: Bool = true)
-        throws(CommandError) -> RangePayload
-    {
+    package func payload(of range: KeyRange, keyIndex: String) throws(CommandError) -> RangePayload {
         let index = storedIndexes[try position(ofIndex: keyIndex)]
         var payload = RangePayload()
         var cursor = IndexCursor(index.tree, from: range.lowBound, to: range.highBound)
-        var seen: Set<Int64>? = index.isMultikey && skippingDuplicates ? [] : nil
+        var seen: Set<Int64>? = index.isMultikey ? [] : nil
         while let entry = cursor.next() {
             if seen?.insert(entry.record).inserted == false { continue }
             if let document = records[RecordID(raw: entry.record)] { payload.documents.append(document) }

@@ -121,10 +121,8 @@ extension TrafficWorld {
         for c in clients.indices { clients[c].delays[b] = delay(from: clients[c].settings.region, to: b) }
     }
 
-    /// Starts clients. Earlier clients with the same name must have stopped.
-    ///
-    /// - Parameter abandonsRequests: Whether their requests in flight are abandoned instead of preventing the start.
-    package mutating func start(_ settings: ClientSettings, abandonsRequests: Bool = false) throws(CommandError) {
+    /// Starts clients. Earlier clients with the same name must have stopped; their requests in flight are abandoned.
+    package mutating func start(_ settings: ClientSettings) throws(CommandError) {
         let place = clients.firstIndex { $0.settings.name == settings.name }
         if let place {
             try refuseCall(place)
@@ -133,7 +131,7 @@ extension TrafficWorld {
                     "Clients \(settings.name) are already running. \(remedy(forTaken: settings.name))")
             }
             // A stress test may still be counting its last requests.
-            let mayAbandon: Bool = abandonsRequests && (settings.isRecorded || !clients[place].isRecorded)
+            let mayAbandon: Bool = settings.isRecorded || !clients[place].isRecorded
             guard clients[place].inFlight == 0 || mayAbandon else {
                 throw .illegalOperation(
                     "Clients \(settings.name) are still waiting for \(clients[place].inFlight) answers. Wait, or choose another name."

@@ -12,7 +12,6 @@ package import SimKernel
 /// - `violations`: no request is lost, counted twice, or sent to a closed server.
 package struct TrafficWorld: Sendable, Subsystem {
     private let indirectPassing = IndirectPassing()
-    package var rules = TrafficRules()
     /// Its events are the ticks of stress tests, by the test's index. Requests are in `queue`.
     package var outbox = Outbox<Int>()
     /// The names of the scalers that set requests or limits, by service.

@@ -5,31 +5,20 @@ import Testing
 
 @Suite struct CommandLineInputTests {
     @Test(
-        "An input that failed under behaviour 18 fails again in a replay",
-        arguments: [
-            ("mkdir d && ls", "d"), ("ps", "PID   COMMAND"), ("# note\n1", "1"), ("[010, 019.5]", "[ 8, 19.5 ]"),
-        ])
+        "Hosts take command lines, except in a replay of older work",
+        arguments: [("mkdir d && ls", "d"), ("ps", "PID   COMMAND"), ("# note\n1", "1")])
     func oldInput(source: String, output: String) {
         var sandbox = Sandbox(SandboxConfiguration(shards: 0, hosts: ["a"]), seed: 1)
         var shell = Shell(database: "test")
-        shell.rules = ShellRules(behaviour: 18)
+        shell.allowsCommandLines = false
         #expect(shell.run(source, on: &sandbox).error != nil)
-        shell.rules = ShellRules()
+        shell.allowsCommandLines = true
         #expect(shell.run(source, on: &sandbox).text == output)
     }
 
-    @Test(
-        "No part of a line runs in a replay if behaviour 19 refused it",
-        arguments: [
-            "mv d e", "ssh a tail log", "mongorestore --db shop", "mongodump --archive=a", "docker cp a:d e",
-            "ls || ls", "A=1", "! ls", "until ls; do ls; done", "ls 2>/dev/null", "chown me d", "ssh a 'echo $A'",
-        ])
-    func laterPrograms(line: String) {
-        var sandbox = Sandbox(SandboxConfiguration(shards: 0, hosts: ["a"]), seed: 1)
-        var shell = Shell(database: "test")
-        shell.rules = ShellRules(behaviour: 19)
-        #expect(shell.run("mkdir d; \(line)", on: &sandbox).error != nil)
-        #expect(shell.run("ls", on: &sandbox).text == "")
+    @Test func numbersMayHaveLeadingZeros() {
+        var bench = Bench()
+        #expect(bench.run("[010, 019.5]") == "[ 8, 19.5 ]")
     }
 
     @Test(

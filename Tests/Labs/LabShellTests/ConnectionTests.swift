@@ -36,12 +36,6 @@ import Testing
         #expect(bench.run("[db === db, db.c === db.c, db === first]") == "[ true, true, false ]")
     }
 
-    @Test func recordedInputsKeepTheirMeaning() {
-        var bench = Bench()
-        bench.sandbox.rules = SimulationRules(behaviour: 11)
-        #expect(bench.run("connect('mongodb://shard-01-b/?replicaSet=shard-01').hello().secondary") == "true")
-    }
-
     @Test func aReadPreferenceBelongsToOneConnection() {
         var bench = Bench()
         _ = bench.run("sh.enableSharding('test', 'shard-01'); db.c.insertOne({})")

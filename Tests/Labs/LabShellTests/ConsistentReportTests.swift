@@ -7,9 +7,8 @@ import Testing
 @testable import LabShell
 
 @Suite struct ConsistentReportTests {
-    private func last(_ inputs: String..., behaviour: Int = .max) -> String {
+    private func last(_ inputs: String...) -> String {
         var bench = Bench()
-        bench.sandbox.rules = SimulationRules(behaviour: behaviour)
         return inputs.map { bench.run($0) }.last ?? ""
     }
 
@@ -22,14 +21,12 @@ import Testing
             [db.runCommand({ insert: 'c', documents: [{}] }).writeConcernError?.code, Date.now() - start >= 500].join()
             """
         #expect(last(input) == "100,true")
-        #expect(last(input, behaviour: 16) == ",false")
     }
 
     @Test(arguments: ["shard-01", "config"], ["rs.stepDown()", "faults.kill(rs.hello().primary)"])
     func aSetsAddressWaitsForTheElection(address: String, cause: String) {
         let input = "db = connect('\(address)/admin'); \(cause); rs.conf(); rs.status().myState"
         #expect(last(input) == "1")
-        #expect(last(input, behaviour: 16).contains("HostUnreachable"))
     }
 
     @Test func aSetWithoutAMajorityTimesOut() {
@@ -45,7 +42,6 @@ import Testing
             rs.status().members.find(member => member.name == host).stateStr
             """
         #expect(last(input) == "SECONDARY")
-        #expect(last(input, behaviour: 16) == "STARTUP2")
     }
 
     @Test func aFullDiskFailsBatches() {
@@ -55,7 +51,6 @@ import Testing
             [db.y.countDocuments(), load.errors()[0]?.code, db.stats().fsUsedSize == db.stats().fsTotalSize].join()
             """
         #expect(last(input) == "1,14031,true")
-        #expect(last(input, behaviour: 16) == "21,,false")
     }
 
     @Test func aTierChangeSaysWhyItWaits() {

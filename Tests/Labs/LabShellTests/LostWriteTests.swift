@@ -61,17 +61,15 @@ import Testing
         #expect(bench.run("wait('2m')") == "2 min passed; reports-3 is up again")
     }
 
-    @Test(arguments: [true, false]) func removeAcceptsAShortHostName(isCurrent: Bool) {
+    @Test func removeAcceptsAShortHostName() {
         var bench = oneSet()
-        bench.sandbox.rules = SimulationRules(behaviour: isCurrent ? 11 : 10)
         _ = bench.run("db = connect('shard-01/shop'); rs.remove('shard-01-c')")
-        #expect(bench.run("rs.conf().members.length") == (isCurrent ? "2" : "3"))
+        #expect(bench.run("rs.conf().members.length") == "2")
         #expect(bench.run("rs.remove('shard-01')").contains("Couldn't find shard-01 in"))
     }
 
-    @Test(arguments: [true, false]) func aLargerDiskEndsAFullDisk(isCurrent: Bool) {
+    @Test func aLargerDiskEndsAFullDisk() {
         var bench = oneSet(shards: 0)
-        bench.sandbox.rules = SimulationRules(behaviour: isCurrent ? 11 : 10)
         _ = bench.run(
             """
             atlas.createProject({ name: 'p' })
@@ -83,6 +81,6 @@ import Testing
             """)
         #expect(bench.run("faults.list().length") == "1")
         _ = bench.run("atlas.updateCluster('p', 'c', { diskSizeGB: 40 })")
-        #expect(bench.run("faults.list().length") == (isCurrent ? "0" : "1"))
+        #expect(bench.run("faults.list().length") == "0")
     }
 }

@@ -36,7 +36,6 @@ import Testing
         #expect(result.error?.name != "MongoInvalidArgumentError")
     }
 
-    /// Version 0.1.0 ran these, and version 0.2.0 rejected them.
     @Test(arguments: [
         ("db.u.insertOne({ a: 1 }, { ordered: true })", "insertOne has no option ordered."),
         ("db.u.insertMany([{ a: 1 }], { w: 'majority' })", "insertMany has no option w. Did you mean { writeConcern"),
@@ -46,16 +45,12 @@ import Testing
         ("connect('router-1/test?tlsCAFile=ca.pem').u.insertOne({})", "option tlsCAFile is not supported."),
         ("Mongo('router-1/?wtimeoutMS=soon').getDB('test').u.insertOne({})", "Expected wtimeoutMS to be"),
         ("db.u.insertOne({ a: EJSON.stringify({}, x => x) })", "does not support a replacer."),
-    ]) func anIgnoredArgumentWarnsOrFailsByTheRules(_ input: String, _ text: String) {
-        for rejects in [false, true] {
-            var bench = Bench()
-            bench.shell.rules = ShellRules(behaviour: rejects ? 9 : .max)
-            let result = bench.shell.run(input, on: &bench.sandbox)
-            #expect((result.error != nil) == rejects)
-            let report = result.error?.text ?? result.text
-            #expect(report.contains(text))
-            #expect(bench.run("db.u.countDocuments()") == (rejects ? "0" : "1"))
-        }
+    ]) func anIgnoredArgumentWarns(_ input: String, _ text: String) {
+        var bench = Bench()
+        let result = bench.shell.run(input, on: &bench.sandbox)
+        #expect(result.error == nil)
+        #expect(result.text.contains(text))
+        #expect(bench.run("db.u.countDocuments()") == "1")
     }
 
     @Test func aWarningIsPrintedOncePerInput() {

@@ -37,8 +37,6 @@ import Testing
     @Test func aProbeTakesOnlyOneLength() {
         var bench = Bench()
         #expect(bench.run(Self.probe + #"duration: "2s", for: "3s" })"#).contains("for is the old name of duration"))
-        bench.sandbox.rules = SimulationRules(behaviour: 20)
-        #expect(bench.run(Self.probe + #"duration: "2s" })"#).contains(#"has no option "duration""#))
     }
 
     @Test(arguments: [

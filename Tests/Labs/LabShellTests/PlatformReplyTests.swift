@@ -47,10 +47,4 @@ import Testing
         #expect(bench.run("nodes.kill('x')").hasPrefix("NodeError"))
     }
 
-    @Test func releasedInputsFailAsTheyDid() {
-        var bench = Bench()
-        bench.shell.rules = ShellRules(behaviour: 13)
-        #expect(bench.run("wait('15 min')").contains("not a valid duration"))
-        #expect(bench.run(Self.web).hasPrefix("MongoServerError[BadValue]: "))
-    }
 }

@@ -68,13 +68,6 @@ import Testing
     @Test(arguments: [("b", "600300,true,0"), ("a", "12300,false,300"), ("_id", "600,false,0")])
     func aJoinCountsItsQueries(field: String, expected: String) { #expect(run(Self.join(on: field)) == expected) }
 
-    @Test func releasedWorkKeepsFreeJoinsAndLogsWaitingQueries() {
-        var bench = Self.prepared
-        bench.sandbox.rules = SimulationRules(behaviour: 17)
-        #expect(bench.run(Self.join(on: "a")) == "300,false,0")
-        #expect(bench.run("start(8000); wait('9s'); slow(shard).some(line => line.hasSortStage)") == "true")
-    }
-
     @Test func entriesOfALoadAgreeWithExplain() {
         let input = """
             shard.setProfilingLevel(2); start(100); wait('3s')
@@ -171,10 +164,4 @@ import Testing
         #expect(profiled == run("shard.setProfilingLevel(0, { sampleRate: 0 }); " + work))
     }
 
-    @Test func releasedWorkHasNoProfiler() {
-        var bench = Self.prepared
-        bench.sandbox.rules = SimulationRules(behaviour: 16)
-        #expect(bench.run("shard.runCommand({ profile: 2 })").contains("profile is not available"))
-        #expect(bench.run("start(8000); wait('9s'); slow(shard).length") == "0")
-    }
 }

@@ -110,11 +110,6 @@ import Testing
         #expect(result.error?.hint?.hasPrefix("The write to accounts is outside") == true)
     }
 
-    @Test mutating func aBugInRequestBStillPassesInReleasedWork() {
-        bench.sandbox.rules = SimulationRules(behaviour: 18)
-        #expect(bench.run("testRace({ a: balance, b: () => nobody, always: once })") == Self.passed)
-    }
-
     @Test(arguments: [
         ("{ always: once }", "a must be a function"), ("{ a: balance }", "needs always or atEnd"),
         ("{ a: balance, allways: once }", "no option allways"), ("{ a: balance, kinds: ['x'] }", "kinds must be"),

@@ -79,13 +79,11 @@ import Testing
                 == "133")
     }
 
-    @Test(arguments: [(11, false), (12, true)])
-    func slowReadsTakeTheirTimeWithoutADatabase(behaviour: Int, isSlow: Bool) {
+    @Test func slowReadsTakeTheirTimeWithoutADatabase() {
         var bench = Bench()
-        bench.sandbox.rules = SimulationRules(behaviour: behaviour)
         _ = bench.run(
             "pools.create('p'); pools.run({ name: 'r', pool: 'p', clients: 5, thinkTime: '1s', slow: { share: 1, takes: '5s' } })"
         )
-        #expect(bench.run("wait('1m'); pools.figures('r').latency.p50Ms >= 5000") == "\(isSlow)")
+        #expect(bench.run("wait('1m'); pools.figures('r').latency.p50Ms >= 5000") == "true")
     }
 }

@@ -9,13 +9,6 @@ import Testing
 @testable import LabShell
 
 @Suite struct ShellTests {
-    @Test func earlierRulesCompareCodePointsAndHaveNoArguments() {
-        var bench = Bench()
-        bench.shell.rules = ShellRules(behaviour: 14)
-        #expect(bench.run("'a'.localeCompare('B')") == "1")
-        #expect(bench.run("(function () { return typeof arguments })()") == "undefined")
-    }
-
     @Test func variablesStayAndCopiesAreSnapshots() {
         var bench = Bench()
         #expect(bench.run("const a = { n: 1 }; let b = a") == "")

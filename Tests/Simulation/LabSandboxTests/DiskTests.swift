@@ -90,9 +90,6 @@ import Testing
         sandbox = Sandbox(SandboxConfiguration(), seed: 1)
         try migrate()
         #expect(try sizes(on: "shard-01-a") == [40, 40, 0])
-        sandbox.rules = SimulationRules(behaviour: 15)
-        #expect(try sizes(on: "shard-01-a") == [100, 100])
-        #expect(sandbox.run(["compact": "items"], database: "shop", on: "shard-01-b")["code"] == 115)
     }
 
     @Test mutating func reshardingNeedsSpaceAndCapacity() throws {

@@ -367,16 +367,13 @@ private func expect(
         #expect(shop.sandbox.contentsHash() == before)
     }
 
-    @Test(arguments: [true, false])
-    func batchesOfReadsFollowTheirKeys(isCurrent: Bool) throws {
+    @Test func batchesOfReadsFollowTheirKeys() throws {
         var shop = try Shop()
-        shop.sandbox.rules = SimulationRules(behaviour: isCurrent ? 16 : 15)
         let keys: BSONValue = ["field": "customer", "low": 150, "high": 150]
         try shop.call(
             "load.start", ["namespace": "shop.orders", "batch": 10_000, "reads": 1, "clients": 10, "keys": keys])
         try shop.wait(20)
-        #expect(try shop.metric("utilisation").map { $0 > 0 } == [!isCurrent, true, !isCurrent])
-        guard isCurrent else { return }
+        #expect(try shop.metric("utilisation").map { $0 > 0 } == [false, true, false])
         #expect(try Set(shop.operations().map { $0["shard"] }) == ["shard-02"])
         #expect(try shop.operations().first?["planSummary"] == "IXSCAN { customer: 1 }")
         let reads = try shop.status("opcounters", "query", on: "shard-02")
@@ -385,10 +382,8 @@ private func expect(
     }
 
     /// The longest of three exponential times has 11/6 of their mean.
-    @Test(arguments: [(true, 11.0 / 6), (false, 1)])
-    func aPoolsBroadcastWaitsForEveryShard(isCurrent: Bool, factor: Double) throws {
+    @Test func aPoolsBroadcastWaitsForEveryShard() throws {
         var shop = try Shop()
-        shop.sandbox.rules = SimulationRules(behaviour: isCurrent ? 16 : 15)
         try shop.call("pools.create", "app", [:])
         try shop.call(
             "pools.run",
@@ -397,6 +392,6 @@ private func expect(
                 "duration": "60s",
             ])
         try shop.wait(60)
-        expect(Double(shop.sandbox.platform.requestCounts.answered), near: 600 / factor, within: 0.15)
+        expect(Double(shop.sandbox.platform.requestCounts.answered), near: 600 / (11.0 / 6), within: 0.15)
     }
 }

@@ -24,9 +24,7 @@ struct SetupBlock: Sendable, Hashable {
     /// The syntax tree, if all attempts can share it. Where there are hosts, it depends on the shell's variables.
     func sharedProgram(for shell: Shell, on sandbox: Sandbox) -> Program? {
         guard !hasVariables, script == nil, !shell.takesCommandLines(on: sandbox) else { return nil }
-        return Self.programs.value(for: "\(shell.rules.behaviour) \(source)") { _ in
-            try? shell.parse(source, for: sandbox).get()
-        }
+        return Self.programs.value(for: source) { _ in try? shell.parse(source, for: sandbox).get() }
     }
 }
 

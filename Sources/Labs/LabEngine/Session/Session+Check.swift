@@ -36,7 +36,6 @@ extension Session {
         evaluator.numberStyle = plan.lab.numberStyle
         evaluator.variables = plan.values
         evaluator.knowsCause = knowsCause
-        if let legacy = rules.legacyChecks(parsingFile: step.functionExercise?.file != nil) { evaluator.follow(legacy) }
         return evaluator
     }
 

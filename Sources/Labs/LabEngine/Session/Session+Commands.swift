@@ -13,10 +13,10 @@ extension Session {
         defer { state.recentCommands = state.recentCommands.suffix(99) + [journal.lines.count + 1] }
         let before = state
         state.sandbox.setMemory(undo: Int64(undoHistory.bytes))
-        state.shell.rules = rules.shell
+        state.shell.allowsCommandLines = rules.takesCommandLines
         state.shell.runsLabCode = isTry || isShownAsWritten(text)
         let (effects, ran) = state.run(text, stepStart: stepStart, spectator: spectator)
-        state.shell.rules = ShellRules()
+        state.shell.allowsCommandLines = true
         state.shell.runsLabCode = false
         if effects.contains(where: \.undoesInput) {
             state = before

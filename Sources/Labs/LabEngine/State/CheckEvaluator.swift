@@ -36,8 +36,6 @@ struct CheckEvaluator {
 
     mutating func provide(_ name: String, as value: BSONValue) { shellBox.value.provide(name, as: value) }
 
-    mutating func follow(_ rules: ShellRules) { shellBox.value.rules = rules }
-
     /// Which assertions of a check hold, and why others do not.
     struct Outcome {
         let holds: [Bool]

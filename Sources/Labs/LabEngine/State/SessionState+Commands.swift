@@ -18,7 +18,7 @@ extension SessionState {
         if case .failure(let error) = shell.parse(text, for: sandbox) {
             return ([Self.effect(of: error, in: text)], false)
         }
-        if sandbox.rules.separatesRandomSequences { shell.random.separate() }
+        shell.random.separate()
         let result = monitored(text, stepStart: stepStart, spectator: spectator)
         if result.error?.undoesInput != true { evaluateInvariants(stepStart: stepStart) }
         var effects: [Effect] = result.outputs.isEmpty ? [] : [.output(result.text, brief: result.brief)]

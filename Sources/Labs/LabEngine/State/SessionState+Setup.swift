@@ -93,9 +93,9 @@ extension SessionState {
         for block in blocks {
             // Questions and closing texts may use the block too, so it also runs in the checker, on a copy of the
             // sandbox. Both runs draw the same random values.
-            let own = sandbox.rules.separatesRandomSequences ? shell.random : nil
-            if own != nil { shell.random = checker.random }
-            defer { if let own { shell.random = own } }
+            let own = shell.random
+            shell.random = checker.random
+            defer { shell.random = own }
             var copy = sandbox
             checker.docker = shell.docker
             try Self.run(block, in: &checker, on: &copy, of: lab)

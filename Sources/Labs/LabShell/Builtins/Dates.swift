@@ -28,7 +28,7 @@ extension Machine {
     /// Reads extended ISO 8601, or else another format; NaN for an invalid date.
     fileprivate func date(_ text: String, or parse: (String) -> Double?) -> Double {
         if let milliseconds = CalendarTime.milliseconds(text) { return Double(milliseconds) }
-        return (rules.readsMoreTimeFormats && text.utf8.count <= DateParser.maxBytes ? parse(text) : nil) ?? .nan
+        return (text.utf8.count <= DateParser.maxBytes ? parse(text) : nil) ?? .nan
     }
 
     fileprivate mutating func utc(_ arguments: [Value]) throws(Interruption) -> Double {
@@ -114,8 +114,7 @@ let dateNamespace = MemberTable(
 let isoDateNamespace = MemberTable(
     "ISODate", "Dates as mongosh writes them",
     constructor: Method(
-        "ISODate", [.any("text").optional], .computes, "A date.", example: "ISODate(\"2026-01-01T00:00:00Z\")",
-        before: (14, [.string("text").optional])
+        "ISODate", [.any("text").optional], .computes, "A date.", example: "ISODate(\"2026-01-01T00:00:00Z\")"
     ) { machine, call in
         guard case .string(let text) = call[0] else {
             return try machine.makeDate(call[0].isNullish ? [] : [call[0]], at: call.span)

@@ -90,7 +90,7 @@ let ejsonNamespace = MemberTable(
         Method(
             "deserialize", [.any("value")], .computes,
             "Converts the $oid, $date and similar objects of a pasted export.",
-            example: "EJSON.deserialize({ $date: \"2026-01-01T00:00:00Z\" })", since: 18
+            example: "EJSON.deserialize({ $date: \"2026-01-01T00:00:00Z\" })"
         ) { machine, call in
             try machine.parseExtendedJSON(ExtendedJSON.relaxed(try machine.bson(of: call[0], at: call.span)), call)
         },

@@ -7,7 +7,7 @@ extension Machine {
 
     /// Call this before normalizing, which cannot be interrupted.
     mutating func chargeForNormalizing(_ text: String, _ call: Call) throws(Interruption) {
-        if rules.metersNormalization { try step(CombiningMarks.steps(toNormalize: text), at: call.span) }
+        try step(CombiningMarks.steps(toNormalize: text), at: call.span)
     }
 
     /// The UTF-16 code unit at the index in the call's first argument; nil if it is out of range.
@@ -149,15 +149,10 @@ private let stringQueries: [Method] = [
     ) { machine, call in
         let other = try machine.argument(call, 0)
         let text = machine.receiverText(call)
-        if machine.rules.collatesLocaleCompare {
-            try machine.step((text.utf8.count + other.utf8.count) / 64, at: call.span)
-            // Two Unicode forms of one text are equal, which the collation knows only for Latin letters.
-            if ![text, other].contains(where: CombiningMarks.exceedLimit), text == other { return .int(0) }
-            return .int(Collation.english.compare(.string(text), .string(other)).signum())
-        }
-        try machine.chargeForNormalizing(text, call)
-        try machine.chargeForNormalizing(other, call)
-        return .int(text == other ? 0 : text < other ? -1 : 1)
+        try machine.step((text.utf8.count + other.utf8.count) / 64, at: call.span)
+        // Two Unicode forms of one text are equal, which the collation knows only for Latin letters.
+        if ![text, other].contains(where: CombiningMarks.exceedLimit), text == other { return .int(0) }
+        return .int(Collation.english.compare(.string(text), .string(other)).signum())
     },
     Method("toUpperCase", [], .computes, "In upper case.") { machine, call in
         .string(machine.receiverText(call).uppercased())

@@ -12,7 +12,7 @@ extension Shell {
         _ source: String, on sandbox: inout Sandbox, needsValue: Bool = true, rewrite: QueryTrace.Rewrite? = nil
     ) -> ShellResult {
         let program: Program
-        do { program = try Parser.parse(source, takesLeadingZeros: rules.takesLeadingZeros).get() } catch {
+        do { program = try Parser.parse(source).get() } catch {
             return ShellResult(error: ShellError(error))
         }
         guard let last = program.statements.last else {

@@ -112,7 +112,7 @@ extension Machine {
                 var error = shellError(error)
                 error.span = run.context.span
                 guard error.isCatchable else { throw .error(error) }
-                if !run.context.discardsErrors || !rules.discardsErrors || error.isRefusal { run.failure = error }
+                if !run.context.discardsErrors || error.isRefusal { run.failure = error }
                 run.context.status = error.exitStatus
             }
             if run.context.status != 0 { lastFailedStatus = run.context.status }

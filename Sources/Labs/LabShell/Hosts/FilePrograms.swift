@@ -19,7 +19,7 @@ extension Machine {
     }
 
     mutating func printFiles(_ call: ProgramCall, _ context: HostContext) throws(Interruption) {
-        if context.isOutputRedirected, rules.hasMoreHostPrograms, call.operands.count <= 1,
+        if context.isOutputRedirected, call.operands.count <= 1,
             let dump = call.operands.isEmpty
                 ? context.binaryInput : context.servers.dump(at: context.directory.resolving(call.operands[0]))
         {

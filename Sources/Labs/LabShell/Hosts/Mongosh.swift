@@ -50,9 +50,7 @@ extension Machine {
 
     mutating func runStartedMongosh(_ call: ProgramCall, _ context: HostContext) throws(Interruption) {
         let before = savedClient(on: context.sandbox)
-        if rules.hasMoreHostPrograms {
-            state.client.terminal.mongosh = MongoshProcess(directory: context.directory, variables: context.variables)
-        }
+        state.client.terminal.mongosh = MongoshProcess(directory: context.directory, variables: context.variables)
         if call.readsCommands, context.isInteractive { return try stayConnected(call, context) }
         let wasLabCode = runsLabCode
         defer {

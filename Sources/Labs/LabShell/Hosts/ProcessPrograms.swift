@@ -41,7 +41,7 @@ extension Machine {
                 try cluster.startServer(words: words, on: context.host, in: context.directory.path)
             }
         } catch {
-            if error.hasCode(.commandNotSupported), rules.discardsErrors { throw .refusal(error.message, remedy: "") }
+            if error.hasCode(.commandNotSupported) { throw .refusal(error.message, remedy: "") }
             guard error.isProgramExit else { throw .failure(error.message) }
             throw .error(try failedStart(of: words, with: error, context))
         }

@@ -149,7 +149,6 @@ extension Machine {
             throw .error(.limit(HostScript.tooDeep.message, remedy: HostScript.tooDeep.remedy))
         }
         do { steps += try script.validate() } catch { throw .refusal(error) }
-        if let refusal = rules.refusal(of: script) { throw .error(refusal) }
         do { return try run(script, context) } catch {
             try endProgram("The script", after: error)
             return true
@@ -166,8 +165,7 @@ extension Machine {
     }
 
     private mutating func exitShell(_ call: ProgramCall, _ context: inout HostContext) throws(Interruption) {
-        let lastStatus = rules.hasMoreHostPrograms ? context.status : 0
-        guard let code = call.operands.isEmpty ? lastStatus : Int32(call.operands[0]) else {
+        guard let code = call.operands.isEmpty ? context.status : Int32(call.operands[0]) else {
             throw .failure("bash: exit: \(call.operands[0]): numeric argument required")
         }
         if context.depth > 0 { throw .exit(code) }

@@ -6,17 +6,14 @@ import Wording
 
 extension Shell {
     package func takesCommandLines(on sandbox: Sandbox) -> Bool {
-        rules.takesCommandLines && !sandbox.configuration.hosts.isEmpty
+        allowsCommandLines && !sandbox.configuration.hosts.isEmpty
     }
 
     package func isCommandLine(_ input: String) -> Bool { HostScript.starts(input) { variableNames.contains($0) } }
 
     package func parse(_ source: String, for sandbox: Sandbox) -> Result<Program, ShellError> {
         guard takesCommandLines(on: sandbox) else {
-            return Parser.parse(source, isExtended: rules.hasExtendedSyntax, takesLeadingZeros: rules.takesLeadingZeros)
-                .mapError {
-                    refusingCommandLine(source, after: ShellError($0))
-                }
+            return Parser.parse(source).mapError { refusingCommandLine(source, after: ShellError($0)) }
         }
         let parsed = Parser.parseWithCommandLines(source, builtIns: Tables.globalNames) { variableNames.contains($0) }
         return parsed.mapError { diagnostic in
@@ -25,16 +22,14 @@ extension Shell {
                 error.details = "Nothing has run, so the prompt is still \(prompt(on: sandbox))"
             }
             return error
-        }.flatMap { program in rules.refusal(of: program).map(Result.failure) ?? .success(program) }
+        }
     }
 
     /// A better error for a command line that has failed as JavaScript.
     func refusingCommandLine(_ source: String, after error: ShellError, hasHosts: Bool = false, isRemote: Bool = false)
         -> ShellError
     {
-        guard error.name == "SyntaxError" || error.name == "ReferenceError", rules.takesCommandLines else {
-            return error
-        }
+        guard error.name == "SyntaxError" || error.name == "ReferenceError" else { return error }
         let elsewhere = isRemote ? "Run it in another terminal." : nil
         if !hasHosts, !source.hasPrefix("for "), isCommandLine(source) {
             return ShellError(

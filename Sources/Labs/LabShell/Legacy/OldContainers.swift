@@ -24,7 +24,6 @@ extension Machine {
         return errors
     }
 
-    /// A lab may expect the learner to initiate a set whose check 0.10.0 could not run.
     private mutating func runOldHealthChecks(of containers: [DockerContainer], _ context: HostContext)
         throws(Interruption)
     {
@@ -32,9 +31,7 @@ extension Machine {
         for container in containers {
             let words = container.definition.healthCheck
             guard words.contains(where: { $0.firstRange(of: "initiate") != nil }) else { continue }
-            if ShellRules(behaviour: 19).refusal(of: HostScript(words: words)) != nil {
-                try warn("Warning: The health check of \(container.name) does not run in this lab.")
-            } else if let failure = try healthCheckFailure(of: container, context) {
+            if let failure = try healthCheckFailure(of: container, context) {
                 try warn("Warning: The health check of \(container.name) failed: \(failure.text)")
             }
         }

@@ -39,9 +39,8 @@ extension Machine {
             ?? "Valid options: \(names.joined(separator: ", "))."
     }
 
-    /// Reports an argument that has no effect: as a warning, or as an error if `rules.rejectsUnknownOptions` is set.
+    /// Warns of an argument that has no effect.
     mutating func ignore(_ problem: ShellError) throws(Interruption) {
-        if rules.rejectsUnknownOptions { throw .error(problem) }
         try warn("Warning: " + [problem.message, problem.remedy].filter { !$0.isEmpty }.joined(separator: " "))
     }
 

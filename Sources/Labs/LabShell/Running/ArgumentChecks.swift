@@ -7,8 +7,7 @@ extension Machine {
     /// Rejects a call with missing, extra or mistyped arguments before it runs. JavaScript built-ins ignore extra
     /// arguments, which `map(parseInt)` relies on.
     func check(_ call: Call, against method: Method) throws(Interruption) {
-        let parameters =
-            method.before.flatMap { rules.behaviour < $0.behaviour ? $0.parameters : nil } ?? method.parameters
+        let parameters = method.parameters
         let arity = parameters.arity
         if call.count < arity.lowerBound || (call.count > arity.upperBound && method.effect != .computes) {
             let noun = inflected("argument", for: arity.upperBound == .max ? arity.lowerBound : arity.upperBound)
@@ -36,7 +35,7 @@ extension Machine {
         case .number: return isNumeric(value)
         case .boolean: if case .bool = value { return true } else { return false }
         case .document:
-            if let reference = value.reference, case .map = state.heap[reference] { return rules.takesMapAsDocument }
+            if let reference = value.reference, case .map = state.heap[reference] { return true }
             return isDocument(value)
         case .array: return isArray(value)
         case .function: return isCallable(value)

@@ -60,7 +60,7 @@ extension Machine {
             return try call(own, arguments, this: object, at: span)
         }
         if object.isNullish { throw .error(noMember(of: object, name, at: span)) }
-        guard let table = Tables.byName[tableName(of: object)], let method = table.method(name, under: rules) else {
+        guard let table = Tables.byName[tableName(of: object)], let method = table.method(name) else {
             if name == "constructor" { throw .error(.notAFunction(name, at: span)) }
             throw .error(unknownMethod(name, of: object, at: span))
         }
@@ -87,7 +87,7 @@ extension Machine {
         let outer = connection
         connection = connection(of: call.receiver) ?? outer
         defer { connection = outer }
-        let isRead = rules.recognisesReadCommands && method.onlyReads?(&self, call) == true
+        let isRead = method.onlyReads?(&self, call) == true
         let effect = isRead ? Method.Effect.reads : method.effect
         state.client.calls.begin(effect)
         race?.method = (method.name, call.span)
@@ -146,7 +146,7 @@ extension Machine {
                     _ = machine.state.heap.withScope(own) { $0.declare(name, function, isConstant: false) }
                 }
                 if closure.node.bindsThis { try machine.bind(.name("this", span), to: this, as: .const) }
-                if closure.node.bindsArguments, machine.rules.bindsArguments {
+                if closure.node.bindsArguments {
                     try machine.bind(.name("arguments", span), to: try machine.array(arguments), as: .let)
                 }
                 try machine.bindParameters(of: closure.node, to: arguments)

@@ -48,7 +48,7 @@ extension Machine {
         if isWrite { try countWriteForCrash() }
         // The server builds the collections of its own databases for each query, and does not meter that.
         let isMetered: Bool = (isWrite || name == "find") && !Self.serverDatabases.contains(database)
-        guard isMetered, rules.discountsDocumentCommands else { return try step(ShellLimits.commandSteps, at: span) }
+        guard isMetered else { return try step(ShellLimits.commandSteps, at: span) }
         // A command with a filter may be sent to every shard.
         let shards: Int = name == "insert" ? 0 : world.simulation?.shardCount ?? 0
         try step(min(ShellLimits.documentCommandSteps + shards, ShellLimits.commandSteps), at: span)
@@ -71,7 +71,7 @@ extension Machine {
         for argument in arguments { converted.append(try bson(of: argument, at: span)) }
         try checkMarks(in: .array(converted), at: span)
         while let last = converted.last, last.isNull { converted.removeLast() }
-        for (index, parameter) in zip(converted.indices, parameters) where rules.readsMoreTimeFormats {
+        for (index, parameter) in zip(converted.indices, parameters) {
             converted[index] = DurationSpelling.normalized(converted[index], for: parameter)
         }
         let answer: BSONValue
@@ -80,7 +80,7 @@ extension Machine {
             answer = shown(try watchedCall(method, converted, on: world), of: method)
         } catch {
             var refused = ShellError(error, of: method, at: span)
-            if rules.namesErrorsByService, let name = error.simulatedServiceName(of: method) { refused.name = name }
+            if let name = error.simulatedServiceName(of: method) { refused.name = name }
             if let unknown = error.extra?["unknownNode"]?.string,
                 let near = world.cluster.nodeNames.first(where: {
                     $0.hasSuffix("-" + unknown) && !$0.hasPrefix("config")

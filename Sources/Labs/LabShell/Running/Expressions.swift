@@ -123,7 +123,7 @@ extension Machine {
     private mutating func unary(_ op: UnaryOperator, _ operand: Expression) throws(Interruption) -> Value {
         switch op {
         case .typeof:
-            if case .identifier(let name) = operand.kind, find(name) == nil, !isBuiltin(name) {
+            if case .identifier(let name) = operand.kind, find(name) == nil, !Tables.isBuiltin(name) {
                 return .string("undefined")
             }
             return .string(typeName(try evaluate(operand)))

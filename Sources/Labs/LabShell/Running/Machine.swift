@@ -14,7 +14,6 @@ struct Machine {
     let limits: ShellLimits
     /// Whether this is a check, where ordering and arithmetic with null or undefined end the assertion.
     var isCheck: Bool
-    var rules = ShellRules()
     /// Whether the lab's author wrote the code that is running. A function keeps this from where it was written.
     var runsLabCode = false
     var allowsForks = true
@@ -179,7 +178,7 @@ struct Machine {
         var error = ShellError.limit(
             "More than \(limits.objects) objects are in use.",
             remedy: "Keep fewer documents, or split the work into smaller inputs.")
-        guard rules.undoesAtObjectLimit, world.remote == nil, !isCheck else { return error }
+        guard world.remote == nil, !isCheck else { return error }
         error.remedy = "The input was undone. " + error.remedy
         error.undoesInput = true
         return error

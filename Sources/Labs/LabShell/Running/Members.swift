@@ -85,7 +85,7 @@ extension Machine {
         }
         let tableName = tableName(of: object)
         guard let table = Tables.byName[tableName] else { return .undefined }
-        if let method = table.method(name, under: rules) {
+        if let method = table.method(name) {
             let place = span ?? SourceSpan(start: 0, end: 0)
             if method.isProperty { return try invoke(method, Call(receiver: object, arguments: [], span: place)) }
             return try self.object(.method(method, receiver: object))

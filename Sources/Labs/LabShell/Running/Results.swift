@@ -46,9 +46,7 @@ extension Machine {
         let isAtStepLimit = steps > limits.steps || meter.isExhausted
         var error = shellError(interruption).abridged
         error.hint = error.fileHint ?? strayWrite?.hint
-        guard isAtStepLimit, rules.undoesAtStepLimit, world.remote == nil, !isCheck, !stop.isRequested else {
-            return error
-        }
+        guard isAtStepLimit, world.remote == nil, !isCheck, !stop.isRequested else { return error }
         var limit = stepLimitError(at: error.span)
         limit.remedy = "The input was undone. " + limit.remedy
         limit.undoesInput = true

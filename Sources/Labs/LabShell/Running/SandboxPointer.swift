@@ -50,8 +50,6 @@ struct SandboxPointer {
         sandbox.pointee.platform.lostWrites(since: event)
     }
 
-    var rules: SimulationRules { sandbox.pointee.rules }
-
     /// The processes outside the MongoDB cluster that are down or paused.
     var stopped: (down: [String], paused: [String]) { sandbox.pointee.platform.stopped }
 

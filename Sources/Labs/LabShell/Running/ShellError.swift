@@ -155,7 +155,7 @@ package struct ShellError: Error, Sendable, Hashable {
 }
 
 extension CommandError {
-    /// The error's name in the namespaces whose errors were `MongoServerError` up to 0.4.0. They keep their codes.
+    /// The name of the error in the namespaces that simulate no real service. It keeps its code.
     func simulatedServiceName(of method: String) -> String? {
         switch method.prefix(while: { $0 != "." }) {
         case "traffic": "TrafficError"

@@ -72,7 +72,7 @@ extension Machine {
         try checkMemory(at: span)
         guard let (reference, position) = find(name) else {
             if name == "db", connectDatabase(to: value) { return }
-            if Tables.isBuiltin(name), Tables.since(name) == 0 {
+            if Tables.isBuiltin(name), !Tables.assignableNames.contains(name) {
                 throw .error(
                     ShellError("TypeError", "\(name) is a built-in name.", at: span, remedy: "Use another name."))
             }

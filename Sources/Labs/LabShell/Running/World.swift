@@ -33,9 +33,6 @@ enum World {
         }
     }
 
-    /// A real cluster has no recorded inputs, so the current rules apply.
-    var rules: SimulationRules { simulation?.rules ?? SimulationRules() }
-
     var memoryForShell: Int64 { simulation?.memoryForShell ?? Self.remoteMemoryBytes }
 
     func run(_ command: BSONDocument, database: String, on node: String?) -> BSONDocument {

@@ -19,8 +19,4 @@ struct MemberTable: Sendable {
     }
 
     func method(_ name: String) -> Method? { byName[name] }
-
-    func method(_ name: String, under rules: ShellRules) -> Method? {
-        byName[name].flatMap { $0.since <= rules.behaviour ? $0 : nil }
-    }
 }

@@ -6,10 +6,6 @@ import Signatures
 final class Method: Sendable {
     let name: String
     let parameters: [Parameter]
-    /// The first behaviour that has the method. An input that failed for lack of it must fail again in a replay.
-    let since: Int
-    /// The parameters before a behaviour that changed them.
-    let before: OldSignature?
     let effect: Effect
     let summary: String
     let example: String
@@ -24,7 +20,6 @@ final class Method: Sendable {
     let onlyReads: ReadTest?
     private let body: Body
 
-    typealias OldSignature = (behaviour: Int, parameters: [Parameter])
     typealias ReadTest = @Sendable (inout Machine, Call) -> Bool
     /// Throws an `Interruption`. The type does not say so, because every closure would have to repeat it.
     typealias Body = @Sendable (inout Machine, Call) throws -> Value
@@ -40,13 +35,11 @@ final class Method: Sendable {
     init(
         _ name: String, _ parameters: [Parameter] = [], _ effect: Effect = .computes, _ summary: String,
         example: String = "", result: String? = nil, unit: String? = nil, isProperty: Bool = false,
-        fields: KeyValuePairs<String, String> = [:], since: Int = 0, before: OldSignature? = nil,
+        fields: KeyValuePairs<String, String> = [:],
         onlyReads: ReadTest? = nil, body: @escaping Body
     ) {
         self.name = name
         self.parameters = parameters
-        self.since = since
-        self.before = before
         self.effect = effect
         self.summary = summary
         self.example = example
@@ -65,10 +58,10 @@ final class Method: Sendable {
             body: method.body)
     }
 
-    func copy(since: Int? = nil, body: Body? = nil) -> Method {
+    func copy(body: @escaping Body) -> Method {
         Method(
             name, parameters, effect, summary, example: example, result: result, unit: unit, isProperty: isProperty,
-            fields: fields, since: since ?? self.since, before: before, onlyReads: onlyReads, body: body ?? self.body)
+            fields: fields, onlyReads: onlyReads, body: body)
     }
 
     func run(_ machine: inout Machine, _ call: Call) throws(Interruption) -> Value {
@@ -93,11 +86,6 @@ final class Method: Sendable {
         }
         return "\(name)(\(text))"
     }
-}
-
-extension [Method] {
-    /// The same methods, as added by a behaviour.
-    func since(_ behaviour: Int) -> [Method] { map { $0.checkingOptions.copy(since: behaviour) } }
 }
 
 /// The receiver, arguments and source location of a call.

@@ -30,15 +30,14 @@ enum Tables {
 
     static func isBuiltin(_ name: String) -> Bool { names.contains(name) }
 
-    /// The first behaviour that has a built-in name. Older scripts may use it for a variable.
-    static func since(_ name: String) -> Int { name == "prometheus" ? 20 : functions.method(name)?.since ?? 0 }
+    /// The built-in names that an assignment turns into variables, instead of failing.
+    static let assignableNames: [String] =
+        (scriptFunctions + [testRaceMethod, measureRequestMethod, testDesignMethod, risksFunction]).map(\.name) + [
+            "prometheus"
+        ]
 }
 
 extension Machine {
-    func isBuiltin(_ name: String) -> Bool {
-        Tables.isBuiltin(name) && Tables.since(name) <= rules.behaviour
-    }
-
     /// The value of a built-in name; nil if there is no such built-in.
     mutating func builtin(_ name: String) throws(Interruption) -> Value? {
         switch name {
@@ -53,7 +52,7 @@ extension Machine {
         case "it": return try moreDocuments()
         default: break
         }
-        guard isBuiltin(name) else { return nil }
+        guard Tables.isBuiltin(name) else { return nil }
         if let reference = state.builtins[name] { return .object(reference) }
         let made: HeapObject =
             Tables.functions.method(name).map { .method($0, receiver: .undefined) } ?? .namespace(name)

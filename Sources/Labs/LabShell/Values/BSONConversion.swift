@@ -111,7 +111,7 @@ extension Machine {
             return value
         case .regularExpression(let regex):
             try count(bsonBytes: regex.pattern.utf8.count, at: span)
-            guard rules.translatesGlobalFlag, regex.options.contains("g") else { return .regex(regex) }
+            guard regex.options.contains("g") else { return .regex(regex) }
             let options = regex.options.filter { $0 != "g" && $0 != "s" } + "s"
             return .regex(BSONRegex(pattern: regex.pattern, options: options))
         case .cursor: throw .error(notStorable("A cursor", "Get its documents with toArray().", at: span))

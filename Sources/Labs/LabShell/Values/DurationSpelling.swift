@@ -2,8 +2,6 @@ import BSON
 import Signatures
 
 /// Rewrites durations as people write them, such as "1 h 15 min", to the form that the sandbox reads: "1h15m".
-///
-/// The shell does this, because an input that an earlier release refused must fail again in a replay.
 enum DurationSpelling {
     /// Other values are returned unchanged, so that the error quotes what was typed.
     static func normalized(_ value: BSONValue) -> BSONValue {

@@ -5,7 +5,7 @@ import ShellSyntax
 /// are compared by their bytes, and need no limit.
 extension Machine {
     func checkMarks(in name: String, at span: SourceSpan?) throws(Interruption) {
-        guard rules.metersNormalization, CombiningMarks.exceedLimit(in: name) else { return }
+        guard CombiningMarks.exceedLimit(in: name) else { return }
         throw .error(
             ShellError(
                 "", "A name has more than \(CombiningMarks.maxRun) combining marks on one character.", at: span,

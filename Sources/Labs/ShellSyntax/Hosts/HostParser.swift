@@ -28,7 +28,7 @@ struct HostParser {
     }
 
     var script: HostScript {
-        HostScript(commands: commands, hasLaterSyntax: scanner.hasLaterSyntax, expandedBytes: scanner.expandedBytes)
+        HostScript(commands: commands, expandedBytes: scanner.expandedBytes)
     }
 
     /// Reads a line, with the lines that continue it and its here-documents.
@@ -79,7 +79,6 @@ struct HostParser {
             }
             commands[index].isBackground = isBackground
             if link == .sequence { return }
-            if link == .or { scanner.hasLaterSyntax = true }
             canAssign = canAssign && assigns && link == .and && !commands[index].isNegated
             try skipLineEnds(before: "The next command", from: scanner.position - 1)
         }
@@ -96,7 +95,6 @@ struct HostParser {
         guard commands.count < HostScript.maxCommands else { throw scanner.located(HostScript.tooLong) }
         var command = HostCommand(link: link, environment: environment, span: scanner.span)
         command.isNegated = link != .pipe && scanner.take(word: "!")
-        if command.isNegated { scanner.hasLaterSyntax = true }
         scanner.skipBlanks()
         var ahead = scanner
         if let keyword = Self.unsupportedKeywords.first(where: { ahead.take(word: $0) }) {
@@ -168,7 +166,6 @@ struct HostParser {
         guard before.count + found.count <= HostScript.maxVariables else {
             throw scanner.located(SyntaxDiagnostic(message: "This has more than \(HostScript.maxVariables) variables."))
         }
-        scanner.hasLaterSyntax = true
         scanner.variables = before
         if scanner.isAtWordEnd {
             for (name, value) in found { assign(value, to: name, exports: isExport) }
@@ -186,7 +183,6 @@ struct HostParser {
         guard depth < HostScript.maxDepth else { throw scanner.located(HostScript.tooDeep) }
         let index = commands.count
         let wasInLoop = isInConditionalLoop
-        scanner.hasLaterSyntax = true
         commands.append(head)
         depth += 1
         isInConditionalLoop = true
@@ -219,12 +215,10 @@ struct HostParser {
         let discardsErrors = takeDiscardedErrors()
         if discardsErrors || scanner.take(word: ">&2") || scanner.take(word: "1>&2") {
             if discardsErrors { command.discardsErrors = true }
-            scanner.hasLaterSyntax = true
             return true
         }
         let includesErrors = scanner.isAt("&>")
         if includesErrors || scanner.isAt("1>") {
-            scanner.hasLaterSyntax = true
             scanner.position += 1
         }
         if let form = ["<<<", "2>", ">&"].first(where: { scanner.isAt($0) }) {
@@ -310,7 +304,6 @@ struct HostParser {
             guard pending.isEmpty else { throw otherForm }
         }
         if head.count == 2 {
-            scanner.hasLaterSyntax = true
             commands.removeSubrange(first...)
         }
         depth -= 1

@@ -4,8 +4,6 @@
 /// words.
 package struct HostScript: Sendable, Hashable {
     package let commands: [HostCommand]
-    /// Whether it has syntax that 0.10.0 refused.
-    package var hasLaterSyntax: Bool = false
     /// What its loops and variables have added to its text.
     var expandedBytes = 0
     /// The input that a typed line is part of, and where the line starts.

@@ -7,8 +7,6 @@ struct WordScanner {
     var arguments: [String] = []
     /// The first variable without a value, until the parser moves it to its command.
     var unsetVariable: String?
-    /// Whether anything was read that 0.10.0 refused.
-    var hasLaterSyntax: Bool = false
     /// Whether only quotes, backslashes and white space have a meaning.
     var isLiteral = false
     /// The bytes that variables and repeated loop bodies have added.
@@ -60,7 +58,6 @@ struct WordScanner {
     /// - Parameter splits: False for the value of an assignment.
     mutating func fields(splits: Bool = true) throws(SyntaxDiagnostic) -> [String] {
         if splits, !isLiteral, take(word: "\"$@\"") {
-            hasLaterSyntax = true
             try countExpansion(arguments.reduce(0) { $0 + $1.utf8.count + 1 })
             return Array(arguments.dropFirst())
         }
@@ -147,7 +144,6 @@ struct WordScanner {
         if name.isEmpty, !isBraced, !isAt(anyOf: "?!$#*-["), isQuoted || !isAt(anyOf: "'\"") { return "$" }
         var value = self.value(of: name)
         if isBraced, take(":-") {
-            hasLaterSyntax = true
             let fallback = take { !"}$`'\"\\\n".unicodeScalars.contains($0) }
             if value ?? "" == "" { value = fallback }
         }
@@ -156,7 +152,6 @@ struct WordScanner {
             throw unsupported("The expansion \(form)", remedy: "Write the value instead.")
         }
         if value == nil { unsetVariable = unsetVariable ?? name }
-        if variables[name] == nil { hasLaterSyntax = true }
         try countExpansion(value?.utf8.count ?? 0)
         return value ?? ""
     }

@@ -5,7 +5,6 @@ struct Lexer: Sendable {
     var position = 0
     /// Whether a line may start with `#` or `./`.
     var takesCommandLines = false
-    var takesLeadingZeros = true
     private(set) var comments: [Comment] = []
 
     init(_ text: String) { bytes = Array(text.utf8) }

@@ -69,7 +69,7 @@ extension Lexer {
         var digits: [UInt8] = []
         if byte() == UInt8(ascii: "0"), let next = byte(1), next.isDigit || next == UInt8(ascii: "_") {
             let followsName: Bool = start > 1 && bytes[start - 1] == UInt8(ascii: "-") && bytes[start - 2].isNamePart
-            if takesLeadingZeros, !followsName, next.isDigit { return try numberWithLeadingZero() }
+            if !followsName, next.isDigit { return try numberWithLeadingZero() }
             throw SyntaxDiagnostic(
                 SourceSpan(start: start, end: start + 1), "A number can't begin with 0 here.",
                 remedy: followsName

@@ -59,10 +59,7 @@ extension Parser {
                     try parser.wholeExpression()
                 }
                 if parser.at(.in) || parser.token.kind == .identifier("of") {
-                    if parser.isExtended { return try parser.forEach(nil, try parser.pattern(from: expression)) }
-                    throw SyntaxDiagnostic(
-                        expression.span, "A variable must be declared here.",
-                        remedy: "For example: for (const x of list).")
+                    return try parser.forEach(nil, try parser.pattern(from: expression))
                 }
                 setup = Statement(kind: .expression(expression), span: expression.span)
             }

@@ -16,7 +16,6 @@ package struct Parser {
     var usesThis: Bool?
     /// Whether it has used `arguments` so far.
     var usesArguments = false
-    var isExtended = true
     /// What the loops and variables of command lines have added so far.
     var expandedBytes = 0
 
@@ -25,9 +24,7 @@ package struct Parser {
     /// The limit on the length of one input.
     package static let sizeLimit = 65_536
 
-    init(_ text: String, takesCommandLines: Bool = false, takesLeadingZeros: Bool = true, isGenerated: Bool = false)
-        throws(SyntaxDiagnostic)
-    {
+    init(_ text: String, takesCommandLines: Bool = false, isGenerated: Bool = false) throws(SyntaxDiagnostic) {
         guard text.utf8.count <= Self.sizeLimit || isGenerated else {
             throw SyntaxDiagnostic(
                 SourceSpan(start: Self.sizeLimit, end: Self.sizeLimit),
@@ -36,19 +33,13 @@ package struct Parser {
         }
         lexer = Lexer(text)
         lexer.takesCommandLines = takesCommandLines
-        lexer.takesLeadingZeros = takesLeadingZeros
         token = try lexer.next()
     }
 
     /// The statements and comments of an input, or the first thing that is wrong with it.
-    ///
-    /// To replay older inputs, `isExtended: false` refuses `this` and `for (x of list)`, and `takesLeadingZeros: false` 007.
-    package static func parse(_ text: String, isExtended: Bool = true, takesLeadingZeros: Bool = true) -> Result<
-        Program, SyntaxDiagnostic
-    > {
+    package static func parse(_ text: String) -> Result<Program, SyntaxDiagnostic> {
         Result { () throws(SyntaxDiagnostic) in
-            var parser = try Parser(text, takesLeadingZeros: takesLeadingZeros)
-            parser.isExtended = isExtended
+            var parser = try Parser(text)
             var statements: [Statement] = []
             while parser.token.kind != .end { statements.append(try parser.statement()) }
             return Program(statements: statements, comments: parser.lexer.comments)

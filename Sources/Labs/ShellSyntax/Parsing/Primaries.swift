@@ -10,7 +10,7 @@ extension Parser {
         case .keyword(.false): return try literal(.boolean(false))
         case .keyword(.null): return try literal(.null)
         case .keyword(.function): return try functionExpression()
-        case .keyword(.this) where isExtended && usesThis != nil:
+        case .keyword(.this) where usesThis != nil:
             usesThis = true
             return try literal(.identifier("this"))
         case .punctuator(.leftParen): return try parenthesised()

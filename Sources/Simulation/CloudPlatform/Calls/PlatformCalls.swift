@@ -42,7 +42,7 @@ extension Platform {
             throw error as? CommandError ?? CommandError(.internalError, "\(error)")
         }
         observeRentals(cluster)
-        return method.roundsFigures && rules.roundsFigures ? value.withRoundedFigures : value
+        return method.roundsFigures ? value.withRoundedFigures : value
     }
 
     /// Runs a command on the cluster as a driver would, without waiting for long-running operations.

@@ -49,7 +49,7 @@ extension Platform {
         let reading = set.pageReads(operations: inserts + reads, cacheBytes: cacheBytes) / Double(volume.iops)
         let seconds = (processing + reading) * (shard.migrating ? ServiceModel.migrationSlowdown : 1)
         // While queries run, the maintenance work is already in the shard's queue.
-        guard shard.hasMaintenance, !runsQueries, rules.cluster.reshardingSlowsBatches else { return seconds }
+        guard shard.hasMaintenance, !runsQueries else { return seconds }
         return seconds / (1 - ServiceModel.maintenanceShare)
     }
 }

@@ -16,7 +16,7 @@ extension Platform {
     /// Nil if the batch's reads follow its inserts, or if the database does not exist.
     mutating func readFractions(ofLoad index: Int, in cluster: Cluster) -> [String: Double]? {
         let specification = loads.loads[index].specification
-        guard specification.inserts == 0, rules.routesReadsByKey else { return nil }
+        guard specification.inserts == 0 else { return nil }
         guard let table = cluster.routingTable(of: specification.namespace) else {
             return cluster.shards(holding: specification.namespace).first.map { [cluster.shards[$0.slot].name: 1] }
         }
@@ -42,7 +42,7 @@ extension Platform {
         of specification: LoadSpecification, _ shares: BatchShares, on shards: [ShardReading], _ cluster: inout Cluster
     ) {
         let (name, reads) = (specification.namespace, specification.batch - specification.inserts)
-        guard reads > 0, rules.cluster.showsLoads else { return }
+        guard reads > 0 else { return }
         var chance = Generator(seed: UInt64(truncatingIfNeeded: now))
         cluster.countRoutedLoadReads(Int(reads), of: name) { drawFilter(of: specification, &chance) }
         var rest = chance.unit()

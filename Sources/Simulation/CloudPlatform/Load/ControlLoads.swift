@@ -8,9 +8,6 @@ import SimKernel
 extension Platform {
     mutating func startLoad(_ options: Options, _ cluster: inout Cluster) throws(CommandError) -> BSONValue {
         let specification = try LoadSpecification(options)
-        if case .random = specification.keys, !rules.cluster.hasRandomKeys {
-            throw .badValue("load.start keys: there is no distribution \"random\".")
-        }
         let queries = try readQueries(options, on: specification.namespace)
         var load = Load(id: loads.loads.count + 1, specification, owner: .learner, host: .reference, at: now)
         load.name = try options.string("name")

@@ -14,7 +14,7 @@ extension Platform {
     package func describeLoads(to cluster: inout Cluster, for command: BSONDocument, waits: Bool) {
         let name = command.firstKey
         if name == "dbStats" || name == "dbstats" { describeDisks(to: &cluster) }
-        guard !loads.loads.isEmpty, rules.cluster.showsLoads else { return }
+        guard !loads.loads.isEmpty else { return }
         var activity = LoadActivity()
         for station in loads.queries.stations where waits {
             let entry = loads.queues.first { $0.shard == station.name }

@@ -9,9 +9,7 @@ extension Platform {
     /// All metrics, or those whose names have the given prefix.
     func listed(_ arguments: Arguments) throws(CommandError) -> [Metric] {
         let prefix: String = try arguments.optionalString(0, "a name prefix") ?? ""
-        var absent: [Metric] = rules.hasDashboardMetrics ? [] : Metric.dashboardMetrics + Metric.callMetrics
-        if !rules.cluster.showsLoads { absent += LoadQuery.meter.metrics }
-        return MetricRegistry.all.filter { $0.name.hasPrefix(prefix) && !absent.contains($0) }
+        return MetricRegistry.all.filter { $0.name.hasPrefix(prefix) }
     }
 
     func selector(_ arguments: Arguments) throws(CommandError) -> MetricSelector {

@@ -80,7 +80,7 @@ extension Platform {
         LoadRegistry.meter.sample(loads, at: now, into: &metrics)
         let totals = ShardTotals(disk: disks(readings), migrations: cluster.migrations.active.count)
         ShardTotals.meter.sample(totals, at: now, into: &metrics)
-        if rules.hasDashboardMetrics { sampleActivity(readings, in: cluster) }
+        sampleActivity(readings, in: cluster)
     }
 
     private mutating func sampleActivity(_ readings: [ShardReading], in cluster: Cluster) {

@@ -22,8 +22,7 @@ extension Platform: ScalerHost {
         switch target {
         case .nodes: elastic.nodeScalingMetrics
         case .database(let name): databases.scalingMetrics(of: name)
-        case .service(let name):
-            traffic.scalingMetrics(of: name, at: now, excludesWaiting: rules.excludesWaitingFromCPU)
+        case .service(let name): traffic.scalingMetrics(of: name, at: now)
         }
     }
 

@@ -10,7 +10,7 @@ import TrafficModel
 extension Sandbox {
     /// Nil if the call concerns only the cluster.
     mutating func faultOfServers(_ method: String, _ values: [BSONValue]) throws(CommandError) -> BSONValue? {
-        guard platform.rules.faultsReachServers, !platform.traffic.serviceNames.isEmpty else { return nil }
+        guard !platform.traffic.serviceNames.isEmpty else { return nil }
         if method == "faults.list" {
             let ofCluster = cluster.network.faults.map { document(of: $0) }
             return .array((ofCluster + platform.traffic.serverFaults.map(Self.document)).map { .document($0) })

@@ -12,7 +12,7 @@ struct ArrivalOrder {
     let certainty: Certainty
     var note: String?
 
-    static let ids: ArrivalOrder = ArrivalOrder(
+    private static let ids: ArrivalOrder = ArrivalOrder(
         field: "_id", certainty: .plausible, note: "The order of arrival is taken from the ObjectIds in _id.")
     private static let maxImportSeconds: Double = 15 * 60
 

@@ -22,10 +22,6 @@ package struct KeyComparison: Sendable {
         /// The collection in the printed commands, and its database unless that is the current one.
         package var collection: String = "sample"
         package var database: String?
-        /// False to replay 0.9.0, which trusted all ObjectIds, proposed prose, and had no indexes and fewer warnings.
-        package var isThorough: Bool = true
-        /// False to replay 0.11.0, in which only dates and texts could be rounded times.
-        package var readsNumericTimes: Bool = true
 
         package init() {}
 
@@ -108,14 +104,8 @@ package struct KeyComparison: Sendable {
         let proposes = options.keys.isEmpty || options.addsProposals
         let proposed = proposes ? sample.proposals(for: options.unique + queries.map(\.fields)) : []
         let rest = try proposed.filter { !options.keys.contains($0) }.map(report)
-        let ordered = rest.sorted { one, other in
-            guard !options.isThorough, (one.refused == nil) == (other.refused == nil) else {
-                return one.isPreferred(to: other)
-            }
-            return one.weaknesses.count < other.weaknesses.count
-        }
-        keys = try options.keys.map(report) + ordered
-        advice = try IndexAdvice(for: options.isThorough ? queries.map(\.example) : [], on: sample)
+        keys = try options.keys.map(report) + rest.sorted { $0.isPreferred(to: $1) }
+        advice = try IndexAdvice(for: queries.map(\.example), on: sample)
         self.options = options
         self.documents = documents.count
         order = sample.order?.field

@@ -9,17 +9,15 @@ extension KeySample {
     /// - Parameter wanted: The fields of each unique index and query.
     func proposals(for wanted: [[String]]) -> [BSONDocument] {
         let order = order?.field
-        let isThorough = options.isThorough
         let usable = survey.filter {
-            $0.arrays == 0 && $0.ranged.count > 1 && !(isThorough && $0.isProse)
-                && (try? ShardKeyPattern([$0.name: 1])) != nil
+            $0.arrays == 0 && $0.ranged.count > 1 && !$0.isProse && (try? ShardKeyPattern([$0.name: 1])) != nil
         }
         let groups = wanted.map { $0.compactMap { name in usable.first { $0.name == name && $0.type != .bool } } }
         let others = usable.filter { $0.name != order && $0.nulls < $0.values.count / 10 + 1 && $0.type != .double }
-            .filter { !isThorough || $0.isPlausibleKey }
-            .sorted { isThorough ? $0.appeal > $1.appeal : $0.variety > $1.variety }
+            .filter(\.isPlausibleKey)
+            .sorted { $0.appeal > $1.appeal }
         let fields = groups.compactMap(\.first) + groups.flatMap { $0.dropFirst() }
-        let identifiers = others.filter { !isThorough || $0.isIdentifier }
+        let identifiers = others.filter(\.isIdentifier)
         let unique = (fields + identifiers).first { $0.isNearlyUnique && $0.type != .date }?.name ?? "_id"
         func keys(startingWith columns: [SampleColumn]) -> [BSONDocument] {
             let lists = columns.map { column -> [BSONDocument] in
@@ -57,7 +55,7 @@ extension SampleColumn {
     }
 
     /// The number of values. A number counts less, because it is more often an amount than an identifier.
-    fileprivate var variety: Int {
+    private var variety: Int {
         examples.first?.isNumber == true && !name.lowercased().hasSuffix("id") ? ranged.count / 50 : ranged.count
     }
 }

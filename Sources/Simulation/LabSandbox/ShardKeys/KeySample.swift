@@ -66,8 +66,7 @@ final class KeySample {
     }
 
     private func detectOrder() {
-        let trustsIDs = !options.isThorough && survey.contains { $0.name == "_id" && $0.type == .objectID }
-        for guess in trustsIDs ? [.ids] : ArrivalOrder.guesses(from: survey) {
+        for guess in ArrivalOrder.guesses(from: survey) {
             do {
                 note(guess.note)
                 try sort(by: column(guess.field))

@@ -41,16 +41,14 @@ extension KeyReport {
     mutating func findWeaknesses(in chunks: SampleChunks, of sample: KeySample) throws(CommandError) {
         checkFields(chunks)
         checkValues(chunks)
-        if sample.options.isThorough {
-            if let size = sample.options.sizeBytes, largestBytes == nil {
-                checkRareValues(chunks.ranking, sizeBytes: size)
-            }
-            for column in chunks.columns where column.isProse {
-                add(
-                    .freeText, "\(column.name) is free text",
-                    "\(column.name) is long text, which queries rarely match exactly. Editing it can move the document."
-                )
-            }
+        if let size = sample.options.sizeBytes, largestBytes == nil {
+            checkRareValues(chunks.ranking, sizeBytes: size)
+        }
+        for column in chunks.columns where column.isProse {
+            add(
+                .freeText, "\(column.name) is free text",
+                "\(column.name) is long text, which queries rarely match exactly. Editing it can move the document."
+            )
         }
         if chunks.alwaysGrows {
             add(
@@ -60,16 +58,14 @@ extension KeyReport {
             let index = weaknesses.count
             let first = chunks.columns[0]
             let isUnmeasured = hottestChunk == nil && first.values.count >= Self.minOccurrences
-            if sample.options.isThorough, isUnmeasured, !pattern.fields[0].hashed, first.followsFile {
+            if isUnmeasured, !pattern.fields[0].hashed, first.followsFile {
                 add(
                     .monotonic, "The key follows time",
                     "\(first.name) follows the order of arrival, so one chunk takes most inserts.")
             } else {
                 checkInserts(chunks)
             }
-            if sample.options.isThorough, !weaknesses[index...].contains(where: \.rulesOut) {
-                checkFirstField(first, replacingFrom: index, readsNumericTimes: sample.options.readsNumericTimes)
-            }
+            if !weaknesses[index...].contains(where: \.rulesOut) { checkFirstField(first, replacingFrom: index) }
             if order.certainty == .doubtful, index < weaknesses.count {
                 weaknesses[index].rulesOut = false
                 weaknesses[index].summary = "Inserts may crowd together"
@@ -102,12 +98,9 @@ extension KeyReport {
     }
 
     /// The newest tenth of the sample shows a hot chunk only if a new value happens to begin in it.
-    private mutating func checkFirstField(_ column: SampleColumn, replacingFrom index: Int, readsNumericTimes: Bool) {
+    private mutating func checkFirstField(_ column: SampleColumn, replacingFrom index: Int) {
         let isHashed = pattern.fields[0].hashed
-        guard !isHashed || column.isCoarseTime || readsNumericTimes && column.isEpochMinute, column.followsArrival
-        else {
-            return
-        }
+        guard !isHashed || column.isCoarseTime || column.isEpochMinute, column.followsArrival else { return }
         weaknesses.removeSubrange(index...)
         if isHashed {
             add(

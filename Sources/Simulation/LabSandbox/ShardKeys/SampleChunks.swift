@@ -22,7 +22,7 @@ struct SampleChunks {
     static let minDocuments: Int = 10 * windowDocuments
 
     init(_ pattern: ShardKeyPattern, columns: [SampleColumn], of sample: KeySample) {
-        alwaysGrows = sample.options.isThorough && !pattern.fields[0].hashed && columns[0].isRisingID
+        alwaysGrows = !pattern.fields[0].hashed && columns[0].isRisingID
         self.pattern = pattern
         self.columns = columns
         let rankings = zip(pattern.fields, columns).map { $0.hashed ? $1.hashed : $1.ranged }

@@ -71,7 +71,7 @@ struct SampleQuery {
                 sample.note(error.message)
             }
         }
-        if sample.options.isThorough { try chooseExample() }
+        try chooseExample()
     }
 
     func routing(by pattern: ShardKeyPattern, bounds: [KeyBound]) throws(CommandError) -> QueryRouting {
@@ -92,7 +92,7 @@ struct SampleQuery {
         let total = Double(bounds.count - 1)
         let asked = shards(for: typical)
         // Even the narrowest range can cross the border between two chunks.
-        let asksMost = sample.options.isThorough && typical.chunks > 2 && 2 * asked > sample.options.shards
+        let asksMost = typical.chunks > 2 && 2 * asked > sample.options.shards
         return QueryRouting(
             kind: typical.kind, typical: Double(typical.chunks) / total, mostFrequent: Double(busiest.chunks) / total,
             frequentValue: source.map { "\($0.name) \($0.values[frequent].excerpt)" }, shards: asked,
@@ -154,7 +154,7 @@ struct SampleQuery {
             ranges.contains { $0.low < KeyString(low).afterPrefix && $0.high > KeyString(high) }
         }
         // A regular expression without a fixed prefix is limited only to strings.
-        if covers(.minKey, .maxKey) || sample.options.isThorough && covers("", "\u{10FFFF}") {
+        if covers(.minKey, .maxKey) || covers("", "\u{10FFFF}") {
             return (.all, bounds.count - 1)
         }
         let chunks = zip(bounds, bounds.dropFirst()).count { low, high in

@@ -115,7 +115,7 @@ extension KeyReport {
     /// A field with so few values is often a status.
     private func changes(_ first: SampleColumn, _ options: KeyComparison.Options) -> UncheckedQuestion? {
         let count = first.ranged.count
-        guard options.isThorough, options.updates.isEmpty, verdict != .ruledOut, count <= 20,
+        guard options.updates.isEmpty, verdict != .ruledOut, count <= 20,
             first.values.count >= 10 * count
         else { return nil }
         return UncheckedQuestion(

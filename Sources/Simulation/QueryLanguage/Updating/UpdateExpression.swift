@@ -90,8 +90,7 @@ package struct UpdateExpression: Sendable {
             var result = document
             try WorkMeter.charge(stages.count / 8)
             for stage in stages { result = try stage.apply(to: result, constants) }
-            if constants.treatsIDLikeServer { return try replaced(document, by: result) }
-            return try keepingID(of: document, in: result)
+            return try replaced(document, by: result)
         case .operators(let operations):
             var run = UpdateRun(
                 original: document, matcher: matcher, filters: arrayFilters, isInsert: isUpsertInsert,
@@ -123,13 +122,6 @@ package struct UpdateExpression: Sendable {
         if new.first?.key == "_id" { return new }
         var result: BSONDocument = ["_id": given]
         for (key, value) in new where key != "_id" { result.append(key, value) }
-        return result
-    }
-
-    private func keepingID(of document: BSONDocument, in result: BSONDocument) throws(CommandError) -> BSONDocument {
-        guard let id = document["_id"] else { return result }
-        guard let new = result["_id"] else { return try replaced(document, by: result) }
-        guard BSONValue.compare(new, id) == 0 else { throw Self.alteredID(new) }
         return result
     }
 

@@ -124,9 +124,8 @@ extension Cluster {
             return fail(migration, .operationFailed("Data transfer error: \(error.codeName): \(error.message)"))
         }
         let since = clock.tick(at: now)
-        changeChunks(of: migration.namespace) { [rules] chunks, newID in
-            chunks.move(
-                migration.range, to: migration.to, since: since, keepsJumbo: rules.flagsJumboLikeServer, newID: newID)
+        changeChunks(of: migration.namespace) { chunks, newID in
+            chunks.move(migration.range, to: migration.to, since: since, newID: newID)
         }
         recordMove(of: migration)
         migrateSessions(of: migration.namespace, from: migration.from, to: migration.to)
@@ -206,7 +205,7 @@ extension Cluster {
     func skipsCleanupDelay(_ migration: Migration) -> Bool {
         switch migration.requester {
         case .command(_, let reply): reply.waitsForDelete
-        case .balancer: rules.waitsForDelete && catalog.settings.document("balancer")?["_waitForDelete"]?.truthy == true
+        case .balancer: catalog.settings.document("balancer")?["_waitForDelete"]?.truthy == true
         }
     }
 

@@ -6,7 +6,7 @@ extension Cluster {
     ///
     /// - Throws: DocumentValidationFailure (121) for a value that the collection's validator refuses.
     package mutating func writeSetting(_ document: BSONDocument) throws(CommandError) {
-        if rules.validatesSettings { try SettingsSchema.validate(document) }
+        try SettingsSchema.validate(document)
         try catalog.settings.write(document)
     }
 

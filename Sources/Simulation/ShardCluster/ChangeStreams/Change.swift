@@ -79,9 +79,7 @@ extension Cluster {
     ///
     /// - Parameter time: The cluster time that the command assigned to the change; nil allocates a new one.
     mutating func recordCatalogChange(_ change: DefinitionChange, of name: Namespace, at time: BSONTimestamp? = nil) {
-        guard let shard = catalog.database(name.database)?.primary, time != nil || rules.timesCatalogChanges else {
-            return
-        }
+        guard let shard = catalog.database(name.database)?.primary else { return }
         var change = change
         change.shard = shard
         let optime = OpTime(timestamp: time ?? clock.tick(at: now), term: 0)

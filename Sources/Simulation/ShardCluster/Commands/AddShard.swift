@@ -39,7 +39,7 @@ extension Cluster {
     }
 
     func addShardArguments(_ request: CommandRequest) throws(CommandError) -> CommandArguments {
-        if rules.refusesShardMaxSize, request.document.contains("maxSize") {
+        if request.document.contains("maxSize") {
             throw .invalidOptions("addShard no longer supports maxSize field")
         }
         return try CommandArguments(request, fields: ["name", "maxSize"])

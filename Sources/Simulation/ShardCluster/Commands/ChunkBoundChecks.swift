@@ -31,7 +31,6 @@ extension BSONValue {
 extension Cluster {
     /// - Throws: CannotSplit (87), BadValue (2).
     func requireSplitPoint(_ point: KeyBound, in chunk: Chunk, of pattern: ShardKeyPattern) throws(CommandError) {
-        guard rules.checksBoundValues else { return }
         for (field, (name, value)) in zip(pattern.fields, point.document) where field.hashed && !value.isHashBound {
             throw CommandError(
                 .cannotSplit,
@@ -46,7 +45,7 @@ extension Cluster {
 
     /// - Throws: StaleConfig (13388), with which the donor refuses a range that has an array as a bound.
     func requireMovable(_ range: ShardKeyRange, of entry: CollectionEntry, on donor: ShardID) throws(CommandError) {
-        guard rules.checksBoundValues, range.min.hasArray || range.max.hasArray else { return }
+        guard range.min.hasArray || range.max.hasArray else { return }
         throw staleConfig(
             "The range \(text(range)) is not valid for collection \(entry.namespace) with key pattern "
                 + entry.pattern.document.serverText, of: entry, on: donor
@@ -55,7 +54,6 @@ extension Cluster {
 
     /// - Throws: BadValue (2).
     func requireZoneBounds(_ range: ShardKeyRange) throws(CommandError) {
-        guard rules.checksBoundValues else { return }
         try range.min.requireStorable()
         try range.max.requireStorable()
     }

@@ -65,9 +65,7 @@ extension Cluster {
             return .reply(success(), latency: CommandCosts.metadata)
         }
         guard exists(name) else {
-            if rules.dropsUnusedZoneRanges, catalog.database(name.database) != nil {
-                catalog.zones.removeAll { $0.namespace == name }
-            }
+            if catalog.database(name.database) != nil { catalog.zones.removeAll { $0.namespace == name } }
             return .reply(success(), latency: CommandCosts.catalogRead)
         }
         let indexes = firstShare(of: name)?.indexes.count ?? 1
@@ -111,7 +109,7 @@ extension Cluster {
             return .reply(success(log), latency: CommandCosts.catalogRead)
         }
         contact(owners(of: name))
-        if !request.isOnRouter, rules.reportsSizesLikeServer {
+        if !request.isOnRouter {
             let own = measuredShards(request).first.flatMap { statistics(of: name, on: $0, request, scale: scale) }
             let missing: BSONDocument = [
                 "ns": .string(name.text), "size": 0, "count": 0, "numOrphanDocs": 0, "storageSize": 0, "totalSize": 0,
@@ -147,22 +145,22 @@ extension Cluster {
         }
         let capped = firstShare(of: name)?.options?.capped
         if !specs.isEmpty { reply.append("capped", .bool(capped != nil)) }
-        reply.append("count", rules.narrowed(documents))
-        reply.append("size", rules.narrowed(bytes / scale))
-        reply.append("storageSize", rules.narrowed((bytes + free) / scale))
-        reply.append("totalIndexSize", rules.narrowed(indexBytes / scale))
-        reply.append("totalSize", rules.narrowed((bytes + free + indexBytes) / scale))
+        reply.append("count", .integer(documents))
+        reply.append("size", .integer(bytes / scale))
+        reply.append("storageSize", .integer((bytes + free) / scale))
+        reply.append("totalIndexSize", .integer(indexBytes / scale))
+        reply.append("totalSize", .integer((bytes + free + indexBytes) / scale))
         reply.append(
             "indexSizes",
-            .document(BSONDocument(indexSizes.map { ($0.key, rules.narrowed(($0.value.int64 ?? 0) / scale)) })))
+            .document(BSONDocument(indexSizes.map { ($0.key, .integer(($0.value.int64 ?? 0) / scale)) })))
         let isRouted = request.isOnRouter && topology.sharded
         let maxSize = (capped?.sizeBytes ?? 0) / scale
-        reply.append("maxSize", isRouted ? .int64(maxSize) : rules.narrowed(maxSize))
-        reply.append("numOrphanDocs", rules.narrowed(orphans))
+        reply.append("maxSize", isRouted ? .int64(maxSize) : .integer(maxSize))
+        reply.append("numOrphanDocs", .integer(orphans))
         let average = documents == 0 ? 0 : bytes / documents
         reply.append("avgObjSize", isRouted ? .double(Double(average)) : .integer(average))
         reply.append("nindexes", .integer(firstShare(of: name)?.indexes.count ?? 0))
-        reply.append("scaleFactor", rules.narrowed(scale))
+        reply.append("scaleFactor", .integer(scale))
         reply.append("nchunks", .integer(catalog.collections[name]?.chunks.chunks.count ?? 1))
         reply.append("shards", .document(perShard))
         return .reply(success(reply), latency: CommandCosts.catalogRead)
@@ -180,10 +178,10 @@ extension Cluster {
         let maximum = oplogSize(at: node, on: shard)
         let bytes = min(maximum, Oplog.usedBytes(of: entries, limitsCount: !topology.hasRealisticOplog))
         return [
-            "ns": .string(name.text), "size": rules.narrowed(bytes / scale), "count": .integer(entries.count),
-            "avgObjSize": rules.narrowed(entries.isEmpty ? 0 : bytes / Int64(entries.count)),
-            "storageSize": rules.narrowed(bytes / scale), "capped": true,
-            "maxSize": rules.narrowed(maximum / scale), "nindexes": 0, "scaleFactor": rules.narrowed(scale),
+            "ns": .string(name.text), "size": .integer(bytes / scale), "count": .integer(entries.count),
+            "avgObjSize": .integer(entries.isEmpty ? 0 : bytes / Int64(entries.count)),
+            "storageSize": .integer(bytes / scale), "capped": true,
+            "maxSize": .integer(maximum / scale), "nindexes": 0, "scaleFactor": .integer(scale),
         ]
     }
 
@@ -193,20 +191,19 @@ extension Cluster {
         let orphans = Int64(stored.count - ownedDocuments(of: name, on: shard))
         let free = freeBytes(in: stored, on: reportingMember(of: shard, at: request.node))
         let storage = stored.dataBytes + free
-        let sizes = stored.indexes.map { ($0.name, rules.narrowed(stored.indexBytes($0.name) / scale)) }
+        let sizes = stored.indexes.map { ($0.name, BSONValue.integer(stored.indexBytes($0.name) / scale)) }
         let figures: BSONDocument = [
-            "ns": .string(name.text), "size": rules.narrowed(stored.dataBytes / scale),
-            "count": rules.narrowed(Int64(stored.count)),
-            "avgObjSize": rules.narrowed(stored.count == 0 ? 0 : stored.dataBytes / Int64(stored.count)),
-            "numOrphanDocs": rules.narrowed(orphans), "storageSize": rules.narrowed(storage / scale),
-            "freeStorageSize": rules.narrowed(free / scale),
+            "ns": .string(name.text), "size": .integer(stored.dataBytes / scale),
+            "count": .integer(Int64(stored.count)),
+            "avgObjSize": .integer(stored.count == 0 ? 0 : stored.dataBytes / Int64(stored.count)),
+            "numOrphanDocs": .integer(orphans), "storageSize": .integer(storage / scale),
+            "freeStorageSize": .integer(free / scale),
             "capped": .bool(stored.options?.capped != nil), "nindexes": .integer(stored.indexes.count),
-            "totalIndexSize": rules.narrowed(stored.totalIndexBytes / scale),
+            "totalIndexSize": .integer(stored.totalIndexBytes / scale),
             "indexSizes": .document(BSONDocument(sizes)),
-            "totalSize": rules.narrowed((storage + stored.totalIndexBytes) / scale),
-            "scaleFactor": rules.narrowed(scale),
+            "totalSize": .integer((storage + stored.totalIndexBytes) / scale),
+            "scaleFactor": .integer(scale),
         ]
-        guard rules.reportsSizesLikeServer else { return figures.setting("freeStorageSize", nil) }
-        return figures.setting("maxSize", stored.options?.capped.map { rules.narrowed($0.sizeBytes / scale) })
+        return figures.setting("maxSize", stored.options?.capped.map { .integer($0.sizeBytes / scale) })
     }
 }

@@ -91,7 +91,7 @@ extension Cluster {
                 return (try? table.pattern.key(of: document)).map { [table.shard(owning: $0)] } ?? []
             }
             guard let matcher = try? Matcher(document, constants: .comparing(by: collation)) else { return [] }
-            return table.shards(matching: matcher, rules: rules)
+            return table.shards(matching: matcher)
         }
     }
 }

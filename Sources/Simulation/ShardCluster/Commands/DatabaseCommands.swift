@@ -51,7 +51,7 @@ extension Cluster {
             guard let primary = shardID(named: wanted) else {
                 throw .notCreated(name, .shardNotFound("Shard \(wanted) not found"))
             }
-            if rules.guardsDraining, self[primary].isDraining {
+            if self[primary].isDraining {
                 throw .notCreated(name, .shardNotFound("Cannot select draining shard as primary for new database"))
             }
             try createDatabase(name, on: primary)
@@ -112,7 +112,7 @@ extension Cluster {
         guard catalog.database(name) != nil else { return .reply(success(), latency: CommandCosts.catalogRead) }
         for collection in namespaces(in: name) { dropCollection(collection) }
         recordCatalogChange(DefinitionChange(kind: .dropDatabase), of: Namespace(name, ""))
-        if rules.dropsUnusedZoneRanges { catalog.zones.removeAll { $0.namespace.database == name } }
+        catalog.zones.removeAll { $0.namespace.database == name }
         catalog.removeDatabase(name)
         logConfigChange("dropDatabase", name, details: [:])
         return .reply(success(), latency: CommandCosts.drop)

@@ -85,9 +85,7 @@ extension Cluster {
     }
 
     private func shardKey(_ find: BSONDocument, _ pattern: ShardKeyPattern) throws(CommandError) -> KeyString? {
-        if rules.readsFindAsQuery { return pattern.key(fixedBy: try Matcher(find)) }
-        let hasKey = pattern.fields.allSatisfy { find.value(at: $0.path) != nil || find[$0.name] != nil }
-        return hasKey ? try pattern.key(of: find) : nil
+        pattern.key(fixedBy: try Matcher(find))
     }
 }
 

@@ -72,7 +72,7 @@ extension Cluster {
     /// The members that clients may discover: hosts, passives and arbiters.
     private func appendHosts(of configuration: SetConfiguration, in set: SetRef, to reply: inout BSONDocument) {
         var lists: [(String, [BSONValue])] = [("hosts", []), ("passives", []), ("arbiters", [])]
-        for entry in configuration.entries where entry.settings.isDiscoverable(under: rules) {
+        for entry in configuration.entries where entry.settings.isDiscoverable {
             let list = entry.settings.arbiterOnly ? 2 : entry.settings.priority > 0 ? 0 : 1
             lists[list].1.append(.string(self[set, entry.member].address))
         }

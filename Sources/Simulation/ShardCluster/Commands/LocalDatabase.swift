@@ -7,7 +7,6 @@ extension Cluster {
     ///
     /// - Throws: IllegalOperation (20) on a router, 5255000 for a drop of the oplog, and the errors of a write.
     func checkUseOfLocal(_ request: CommandRequest) throws(CommandError) {
-        guard rules.guardsLocalDatabase else { return }
         if request.isOnRouter { throw .illegalOperation("Can't use 'local' database through mongos") }
         guard request.traits.contains(.write), case .onCollection? = request.definition?.privilege else { return }
         let name = try request.namespace()
@@ -17,7 +16,7 @@ extension Cluster {
 
     /// - Throws: InvalidNamespace (73) for the oplog, CommandNotSupported (115) for the rest of `local`.
     func refuseLocalWrite(to name: Namespace) throws(CommandError) {
-        guard name.database == "local", rules.guardsLocalDatabase else { return }
+        guard name.database == "local" else { return }
         throw name == .oplog
             ? .invalidNamespace("cannot write to \(name)") : .unavailable("Writing to the database local")
     }

@@ -17,7 +17,7 @@ extension Cluster {
         let max = try bound(arguments.document("max"), of: entry)
         let (range, from) = try rangeToMove(min: min, max: max, of: entry)
         if from != to { try requireMovable(range, of: entry, on: from) }
-        let waits = rules.waitsForDelete ? try arguments.strictBool("waitForDelete") ?? false : false
+        let waits = try arguments.strictBool("waitForDelete") ?? false
         let reply = Migration.Reply(hasDuration: false, waitsForDelete: waits)
         return try move(range, of: entry, from: from, to: to, forceJumbo: forceJumbo, reply)
     }
@@ -41,7 +41,6 @@ extension Cluster {
     }
 
     private func moveChunkWaitsForDelete(_ arguments: CommandArguments) throws(CommandError) -> Bool {
-        guard rules.waitsForDelete else { return false }
         var waits = false
         for field in ["_waitForDelete", "waitForDelete"] {
             guard let value = arguments[field] else { continue }

@@ -50,7 +50,7 @@ extension Cluster {
         let chunks = old.chunks.chunks.map { chunk in
             var chunk = chunk
             chunk.range = extended(chunk.range)
-            if rules.flagsJumboLikeServer { chunk.jumbo = false }
+            chunk.jumbo = false
             return chunk
         }
         var entry = CollectionEntry(

@@ -33,7 +33,7 @@ extension Cluster {
     }
 
     private func requireNoZoneDepends(on id: ShardID) throws(CommandError) {
-        guard rules.guardsDraining, let zone = self[id].zones.first(where: { zoneDepends($0, on: id) }) else { return }
+        guard let zone = self[id].zones.first(where: { zoneDepends($0, on: id) }) else { return }
         throw CommandError(
             .zoneStillInUse,
             "Operation not allowed because it would remove the only shard for zone \(zone) which has a chunk "

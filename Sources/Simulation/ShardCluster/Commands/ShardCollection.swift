@@ -38,7 +38,9 @@ extension Cluster {
         let stored = firstShare(of: name)
         guard stored?.options?.capped == nil else { throw .invalidOptions("can't shard a capped collection") }
         let empty = (stored?.count ?? 0) == 0
-        let count = try initialChunkCount(arguments, pattern, empty: empty)
+        // The server checks the type of this option, and ignores its value.
+        _ = try arguments.integer("numInitialChunks")
+        let count = initialChunkCount(pattern, empty: empty)
         let zones = catalog.zones.filter { $0.namespace == name }
         try requireZones(of: name, fit: pattern)
         let presplit = try arguments.bool("presplitHashedZones") ?? false

@@ -13,9 +13,7 @@ extension Cluster {
             for other in ["find", "bounds"] where arguments[other] != nil {
                 throw .withoutCode("cannot specify \(other) and middle together")
             }
-            guard let bound = try? entry.pattern.bound(entry.pattern.ordered(middle)),
-                !(rules.checksBoundValues && bound.hasArray)
-            else {
+            guard let bound = try? entry.pattern.bound(entry.pattern.ordered(middle)), !bound.hasArray else {
                 throw .withoutCode(
                     "new split key \(middle.serverText) is not valid for shard key pattern "
                         + entry.pattern.document.serverText)

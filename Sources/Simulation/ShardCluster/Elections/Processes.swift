@@ -24,7 +24,7 @@ extension Cluster {
     /// Finishes the startup of a process, which has now loaded its configuration.
     mutating func processUp(_ member: Int, in set: SetRef) {
         // The process may have been stopped again meanwhile.
-        if servers.isInUse, rules.runsHostsLikeServers, process(of: member, in: set)?.isListening != true { return }
+        if servers.isInUse, process(of: member, in: set)?.isListening != true { return }
         guard self[set, member].isDown, !isOutsideConfiguration(member, in: set) else { return }
         self[set].start(member, at: now)
         addToTimeline(.memberUp, set, member)

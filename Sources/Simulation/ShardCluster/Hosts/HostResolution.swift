@@ -12,7 +12,6 @@ extension ServerRegistry {
     /// The host with this name, alias or IP address, in any case.
     package func host(named name: String) -> String? {
         if hosts.contains(name) { return name }
-        guard rules.runsHostsLikeServers else { return nil }
         let name = name.lowercased()
         if HostNames.isLocal(name) { return Self.localhost }
         return hosts.first { $0.lowercased() == name || address(of: $0) == name }
@@ -57,7 +56,6 @@ extension ServerRegistry {
     /// The process that was last started at "host:port". Published ports lead into their containers.
     func index(at address: String, from origin: String? = nil) -> Int? {
         let address = resolved(address, on: origin)
-        guard rules.runsHostsLikeServers else { return processes.firstIndex { $0.name == address } }
         guard var host = host(named: HostNames.host(of: address)), var port = HostNames.port(of: address) else {
             return nil
         }
@@ -84,7 +82,7 @@ extension ServerRegistry {
     /// False for a stopped process whose address another one has taken, or whose container is gone.
     func isListed(_ index: Int) -> Bool {
         let process = processes[index]
-        guard process.state == .stopped, rules.runsHostsLikeServers else { return true }
+        guard process.state == .stopped else { return true }
         return !process.isReplaced && self.index(at: process.name) == index
     }
 

@@ -91,12 +91,11 @@ package struct QueryProfiler {
 
     /// Runs the first few executions, and at least one of each group on each shard that is asked.
     private func run(_ executions: [Execution], of template: QueryTemplate) throws(CommandError) -> QueryProfile {
-        let isWeighted = cluster.rules.weightsQuerySamples
         let first = try execute(executions[0], of: template)
         // Only a very frequent value affects the cost of a complete scan.
         var groups = SampleStrata(
             values: executions.map(\.sample.values), shards: executions.map(\.shards),
-            minFrequency: !isWeighted ? .max : first.scansAll ? 16 : 2)
+            minFrequency: first.scansAll ? 16 : 2)
         var known = [executions[0].sample.filter: first]
         var runs: [(place: Int, run: Run)] = []
         var (asked, examined, hasEnough) = (Set<ShardID>(), 0, false)
@@ -105,7 +104,7 @@ package struct QueryProfiler {
             if hasEnough, isCovered { continue }
             let filter = execution.sample.filter
             let run = if let earlier = known[filter] { earlier } else { try execute(execution, of: template) }
-            if known.updateValue(run, forKey: filter) == nil || place == 0 || !isWeighted {
+            if known.updateValue(run, forKey: filter) == nil || place == 0 {
                 examined += run.work.reduce(0) { $0 + Int($1.keys + $1.documents) }
             }
             runs.append((place, run))
@@ -120,7 +119,7 @@ package struct QueryProfiler {
         var total = 0.0
         let queryHash = PlanCacheHash.shape(of: try query(template, executions[0].sample.filter))
         for (place, run) in runs {
-            var weights = groups.weights(of: place).map { isWeighted ? $0 : 1 }
+            var weights = groups.weights(of: place)
             let weight = weights.removeLast()
             let sampled = SampledExecution.Query(
                 template: template, filter: executions[place].sample.filter, hash: queryHash)
@@ -241,6 +240,6 @@ extension Cluster {
     /// The shards that an up-to-date router asks; none if the database does not exist.
     package func shards(holding name: Namespace, matching matcher: Matcher? = nil) -> [ShardID] {
         guard let table = routingTable(of: name) else { return primaryShard(of: name.database) }
-        return matcher.map { table.shards(matching: $0, rules: rules) } ?? table.chunks.shards
+        return matcher.map { table.shards(matching: $0) } ?? table.chunks.shards
     }
 }

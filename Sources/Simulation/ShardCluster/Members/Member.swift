@@ -121,7 +121,5 @@ package struct MemberSettings: Sendable, Hashable {
     package var votes = 1
 
     /// Whether hello lists the member, so that drivers and routers can read from it.
-    package func isDiscoverable(under rules: ClusterRules) -> Bool {
-        !hidden && (secondaryDelaySecs == 0 || !rules.hidesDelayedMembers)
-    }
+    package var isDiscoverable: Bool { !hidden && secondaryDelaySecs == 0 }
 }

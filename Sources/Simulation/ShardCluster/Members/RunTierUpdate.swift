@@ -103,7 +103,7 @@ extension Cluster {
 
     /// A member that is delayed, or whose disk is slow or full, may never catch up.
     private func ignoresLag(since: Micros) -> Bool {
-        rules.updatesDespiteLag && now - since >= TierUpdateTimes.returnTimeout
+        now - since >= TierUpdateTimes.returnTimeout
     }
 
     /// Whether a member is up and at most a second behind the primary.

@@ -17,8 +17,7 @@ extension Cluster {
     }
 
     func needsJournal(_ concern: WriteConcern, on shard: ShardID) -> Bool {
-        guard rules.waitsForPrimaryJournal else { return false }
-        return concern.journal == true || !self[shard].replicaSet.primaryAcknowledges(concern)
+        concern.journal == true || !self[shard].replicaSet.primaryAcknowledges(concern)
     }
 
     /// The time on the clock of a shard's primary.

@@ -29,7 +29,7 @@ final class JoinWork {
             default: false
             }
         }
-        guard mayJoin, cluster.rules.countsJoins else { return nil }
+        guard mayJoin else { return nil }
         self.cluster = cluster
         self.request = request
     }

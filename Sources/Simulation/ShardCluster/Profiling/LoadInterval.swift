@@ -31,12 +31,10 @@ package struct LoadInterval: Sendable {
 
     private let time: Range<Micros>
     fileprivate let delays: [Delay]
-    private let separatesQueueing: Bool
     private var streams: [Stream] = []
 
     /// - Parameter delays: By shard slot.
-    package init(_ time: Range<Micros>, delays: [Delay], rules: ClusterRules) {
-        separatesQueueing = rules.logsByWorkingTime
+    package init(_ time: Range<Micros>, delays: [Delay]) {
         self.time = time
         self.delays = delays
     }
@@ -101,7 +99,7 @@ package struct LoadInterval: Sendable {
     }
 
     private func queueing(at slot: Int?) -> Micros {
-        if let slot, separatesQueueing { .seconds(delays[slot].waitSeconds) } else { 0 }
+        if let slot { .seconds(delays[slot].waitSeconds) } else { 0 }
     }
 
     private func duration(of execution: SampledExecution, isOnRouter: Bool) -> Micros {
@@ -117,7 +115,7 @@ package struct LoadInterval: Sendable {
 
 extension Cluster {
     /// Whether any process may log or profile an operation that takes this long.
-    package func mayRecord(duration: Micros) -> Bool { duration >= logs.minDuration && rules.hasProfiler }
+    package func mayRecord(duration: Micros) -> Bool { duration >= logs.minDuration }
 
     package mutating func recordQueries(of interval: LoadInterval) {
         if case .router = defaultNode { recordQueries(of: interval, slot: nil, at: host(of: defaultNode)) }

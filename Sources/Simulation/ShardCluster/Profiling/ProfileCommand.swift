@@ -7,7 +7,6 @@ extension Cluster {
 
     /// Replies with the previous settings. A member keeps its level unless the new one is 0, 1 or 2.
     mutating func profile(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
-        guard rules.hasProfiler else { throw .unavailable("profile") }
         let arguments = try CommandArguments(request, fields: ["slowms", "sampleRate", "filter"])
         let number = try arguments.require(try arguments.integer("profile"), "profile")
         if request.isOnRouter, !(-1...0).contains(number) {
@@ -33,7 +32,7 @@ extension Cluster {
         return .reply(success(reply), latency: CommandCosts.local)
     }
 
-    func isProfile(_ name: Namespace) -> Bool { name.collection == Self.profileCollection && rules.hasProfiler }
+    func isProfile(_ name: Namespace) -> Bool { name.collection == Self.profileCollection }
 
     func profileDocuments(of database: String, at node: NodeAddress) -> [BSONDocument] {
         let operations = logs.profiles[profileHost(of: database, at: node)]?.operations ?? []

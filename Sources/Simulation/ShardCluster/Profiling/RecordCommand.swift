@@ -22,7 +22,7 @@ extension Cluster {
                 kind: request.loggedKind, namespace: name, command: command, originatingCommand: origin,
                 figures: figures,
                 application: application, time: now, duration: min(duration, limit),
-                queued: rules.logsByWorkingTime ? min(queueing(of: request, at: node), limit) : 0)
+                queued: min(queueing(of: request, at: node), limit))
             logs.record(operation, at: host(of: node))
         }
 

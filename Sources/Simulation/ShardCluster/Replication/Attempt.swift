@@ -59,7 +59,7 @@ extension Cluster {
 
     /// Whether a replica set command on the address of a whole set has to wait for an election.
     func awaitsPrimary(_ request: CommandRequest, of set: SetRef) -> Bool {
-        guard request.traits.contains(.isAboutReplicaSet), rules.setCommandsAwaitPrimary else { return false }
+        guard request.traits.contains(.isAboutReplicaSet) else { return false }
         return self[set].primary.map { !self[set, $0].isWritablePrimary } ?? true
     }
 
@@ -161,7 +161,7 @@ extension Cluster {
     mutating func partialResults(
         of request: CommandRequest, at deadline: Micros
     ) -> (reply: BSONDocument, latency: Micros)? {
-        guard rules.returnsPartialResults, request.name == "find", request.isOnRouter,
+        guard request.name == "find", request.isOnRouter,
             request.document["allowPartialResults"]?.truthy == true, !request.omitsUnavailableShards,
             request.session?.isTransaction != true, let definition = request.definition,
             let name = try? request.namespace(), !catalog.views.contains(name)

@@ -11,7 +11,6 @@ extension Cluster {
     /// The oldest point that the oplog must keep during a fault, even if it then exceeds its size. That is the commit
     /// point, as on a server, or the position of a fetching member, which one large command could otherwise overtake.
     func oldestNeededPoint(on shard: ShardID) -> OpTime? {
-        guard rules.keepsStaleMembersRecovering else { return nil }
         let acting = shards[shard.slot].acting
         return read(.shard(shard)) { set in
             var oldest = set.members[acting].replication.committed
@@ -27,16 +26,16 @@ extension Cluster {
     /// The operator of a rolling update resyncs such a member instead.
     mutating func stopIfTooStale(_ member: Int, for source: Int, on shard: ShardID) -> Bool {
         guard !oplogCovers(self[shard, member].applied, at: source, on: shard) else {
-            if self[shard, member].isTooStale, rules.hasMemberOplogs {
+            if self[shard, member].isTooStale {
                 shards[shard.slot].replicaSet.becomeSecondary(member)
                 postponeElection(of: member, in: .shard(shard))
             }
             return false
         }
-        guard rules.keepsStaleMembersRecovering, tierUpdate?.isInProgress != true else { return false }
+        guard tierUpdate?.isInProgress != true else { return false }
         if case .secondary = self[shard, member].role {
             shards[shard.slot].replicaSet.markTooStale(
-                member, keepsFiles: servers.isInUse && rules.runsHostsLikeServers)
+                member, keepsFiles: servers.isInUse && rules.keepsStaleFiles)
             addToTimeline(.tooStale, .shard(shard), member)
         }
         return true
@@ -58,11 +57,7 @@ extension Cluster {
                     ? ">= \(Self.oplogMegabytes.lowerBound)" : "<= \(Self.oplogMegabytes.upperBound)"
                 throw .badValue("BSON field 'size' value must be \(bound), actual value '\(megabytes)'")
             }
-            if rules.hasMemberOplogs {
-                resizeOplog(of: member, on: shard, to: megabytes << 20)
-            } else {
-                resizeSharedOplog(on: shard, to: megabytes << 20)
-            }
+            resizeOplog(of: member, on: shard, to: megabytes << 20)
         } else if arguments["minRetentionHours"] == nil {
             throw .invalidOptions("Provide at least one of size and minRetentionHours")
         }

@@ -38,7 +38,7 @@ extension Cluster {
     /// An idle server writes an entry every ten seconds, so that idle time does not count as lag. Here only sets with a
     /// delayed member do, because a calm set has no events, unless the sandbox has `realisticOplog`.
     mutating func recordNoopIfIdle(on shard: ShardID) {
-        guard rules.writesPeriodicNoops, self[shard, self[shard].acting].isWritablePrimary,
+        guard self[shard, self[shard].acting].isWritablePrimary,
             self[shard, self[shard].acting].isResponsive,
             VirtualDate.seconds(wallClock(on: shard)) >= Int64(self[shard].history.tip.timestamp.seconds) + 10
         else { return }

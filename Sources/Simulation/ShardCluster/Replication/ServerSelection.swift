@@ -58,7 +58,7 @@ extension Cluster {
         let members = read(set) { $0.members }
         var servers: [ServerDescription] = []
         for index in members.indices
-        where members[index].isReadable && members[index].settings.isDiscoverable(under: rules)
+        where members[index].isReadable && members[index].settings.isDiscoverable
             && reaches(node, .member(set, index)) && (!members[index].isPrimary || index == primary)
         {
             servers.append(

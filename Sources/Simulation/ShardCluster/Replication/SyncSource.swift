@@ -41,7 +41,7 @@ extension Cluster {
     /// A member that is added to an idle set again is behind no other member, and copies the primary.
     func initialSyncSource(of member: Int, on shard: ShardID) -> Int? {
         if let source = syncSource(of: member, on: shard) { return source }
-        guard rules.resyncsWhileIdle, let primary = self[shard].replicaSet.primary,
+        guard let primary = self[shard].replicaSet.primary,
             self[shard, primary].applied == self[shard, member].applied
         else { return nil }
         return isSuitableSource(primary, for: member, on: shard) ? primary : nil

@@ -133,7 +133,7 @@ extension Cluster {
 
     func isWrite(_ request: borrowing CommandRequest) -> Bool {
         if request.traits.contains(.changesDocuments) || request.name == "commitTransaction" { return true }
-        return rules.logsPipelineWrites && Self.output(of: request) != nil
+        return Self.output(of: request) != nil
     }
 
     /// The collection of a final `$out` or `$merge`: a name, or `{ db, coll }`.

@@ -71,8 +71,8 @@ extension Cluster {
         else { return false }
         // While one shard had all chunks, even a query without the key asked only that shard.
         guard old.chunks.shards.count > 1 || old.pattern.key(fixedBy: matcher) != nil else { return false }
-        return old.shards(matching: matcher, rules: rules).count == 1
-            && table.shards(matching: matcher, rules: rules).count == table.chunks.shards.count
+        return old.shards(matching: matcher).count == 1
+            && table.shards(matching: matcher).count == table.chunks.shards.count
     }
 }
 

@@ -8,7 +8,7 @@ extension Cluster {
         let arguments = try addShardArguments(request)
         var seeds = try ShardSeeds(arguments.subject(), named: arguments.string("name"))
         // If the router finds its config servers on localhost, so does the cluster find its shards.
-        if rules.runsHostsLikeServers, let router = server(at: request.node).map({ servers.processes[$0] }),
+        if let router = server(at: request.node).map({ servers.processes[$0] }),
             router.line.configHosts.allSatisfy(HostNames.isLocal)
         {
             if !servers.keepsAddresses { seeds.hosts = seeds.hosts.map { servers.resolved($0, on: router.host) } }

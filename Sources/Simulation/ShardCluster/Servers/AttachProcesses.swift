@@ -14,7 +14,7 @@ extension Cluster {
         guard servers.isInUse else { return }
         for member in self[set].members.indices where process(of: member, in: set) == nil {
             attachProcess(to: member, in: set)
-            if rules.runsHostsLikeServers, self[set, member].isDown, process(of: member, in: set) != nil {
+            if self[set, member].isDown, process(of: member, in: set) != nil {
                 restart(member, in: set)
             }
         }
@@ -33,7 +33,7 @@ extension Cluster {
             return note("Heartbeat to \(peer) failed: \(refusal.message)", index)
         }
         restart(.member(set, member))
-        if rules.runsHostsLikeServers { admitWaitingProcesses(to: set) }
+        admitWaitingProcesses(to: set)
     }
 
     /// Where a process looks for another running member of its set.
@@ -66,13 +66,11 @@ extension Cluster {
             let member = self[set].members.firstIndex(where: { $0.isConfigured && servers.index(at: $0.host) == own }),
             isAccepted(index, as: member, in: set)
         else { return nil }
-        if rules.runsHostsLikeServers {
-            // An empty process learns the configuration from a running member.
-            guard servers.members(of: set).contains(where: { servers.processes[$0].isListening }) else { return nil }
-            if let old = place(.member(set, member)) {
-                servers.processes[old].place = nil
-                self[set].wipe(member)
-            }
+        // An empty process learns the configuration from a running member.
+        guard servers.members(of: set).contains(where: { servers.processes[$0].isListening }) else { return nil }
+        if let old = place(.member(set, member)) {
+            servers.processes[old].place = nil
+            self[set].wipe(member)
         }
         assign(index, to: member, in: set)
         return member
@@ -82,7 +80,7 @@ extension Cluster {
     private mutating func assign(_ index: Int, to member: Int, in set: SetRef) {
         discardStorage(of: index)
         servers.processes[index].place = .member(set, member)
-        guard rules.hasMemberOplogs, case .shard(let shard) = set else { return }
+        guard case .shard(let shard) = set else { return }
         resizeOplog(of: member, on: shard, to: (try? servers.processes[index].line.oplogBytes()) ?? Oplog.bytesLimit)
     }
 

@@ -15,7 +15,7 @@ extension Cluster {
         let login = clients.users(of: request.client)
         defer {
             // A driver that is connected to a set logs in to each member.
-            if rules.runsHostsLikeServers, clients.users(of: request.client) != login {
+            if clients.users(of: request.client) != login {
                 let users = clients.users(of: request.client)
                 for other in processes(behind: request.node) {
                     clients[connection(of: given.client, to: other)].users = users
@@ -66,7 +66,6 @@ extension Cluster {
             let isAboutSet = definition.traits.contains(.isAboutReplicaSet)
             guard servers.processes[index].line.replicaSet != nil else {
                 if isAboutSet { throw .noReplication(for: definition.name) }
-                guard rules.hasStandalones else { throw Self.standaloneStoresNothing }
                 return try begin(request, onStandalone: index)
             }
             if definition.name == "replSetInitiate" {
@@ -83,12 +82,9 @@ extension Cluster {
         }
     }
 
-    private static let standaloneStoresNothing = CommandError.commandNotSupported(
-        "A mongod without --replSet keeps no data in this sandbox: start it with --replSet, or talk to a router")
-
     /// Refuses a router's command if it needs a shard whose primary was restarted without `--shardsvr`.
     func requireShardServers(for request: CommandRequest) throws(CommandError) {
-        guard request.isOnRouter, rules.runsHostsLikeServers, let target = request.definition?.target else { return }
+        guard request.isOnRouter, rules.requiresShardServers, let target = request.definition?.target else { return }
         let plain = activeShards.filter { self[$0].replicaSet.primary != nil && !isShardServer(.primary($0)) }
         guard !plain.isEmpty, let name = try? request.namespace() else { return }
         let needed = catalog.collections[name].map { shards(of: target, request, in: $0.table) } ?? owners(of: name)

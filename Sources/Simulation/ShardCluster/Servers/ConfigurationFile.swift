@@ -8,22 +8,18 @@ import QueryLanguage
 ///       replSetName: rsA
 struct ConfigurationFile {
     let program: ServerProgram
-    let rules: ClusterRules
     /// Options with their values; a flag has none.
     private(set) var options: [(name: String, value: String?)] = []
     private(set) var ignored: [String] = []
 
     /// - Throws: the message that the program prints before it exits.
-    init(
-        _ text: String, of program: ServerProgram, known: [ServerOption], rules: ClusterRules,
-        parser: ConfigurationParser?
-    ) throws(CommandError) {
+    init(_ text: String, of program: ServerProgram, known: [ServerOption], parser: ConfigurationParser?)
+        throws(CommandError)
+    {
+        guard let parser else { throw .unavailableOption("A configuration file") }
         self.program = program
-        self.rules = rules
-        let parser = rules.parsesConfigurationAsYAML ? parser : nil
-        let found = if let parser { try parser(text, program) } else { try settings(inLines: text) }
         var seen: Set<String> = []
-        for (setting, value) in found {
+        for (setting, value) in try parser(text, program) {
             guard seen.insert(setting).inserted else {
                 throw .badOptions("Error parsing YAML config: duplicate key: \(setting)", program)
             }
@@ -37,7 +33,9 @@ struct ConfigurationFile {
 
     private mutating func add(_ option: ServerOption, _ setting: String, _ value: String) throws(CommandError) {
         guard option.support != .unavailable else { throw .unavailableOption(setting) }
-        guard !value.hasPrefix("[") || !rules.readsOptionsLikeServer else { throw notScalar(setting) }
+        guard !value.hasPrefix("[") else {
+            throw .badOptions("Scalar option '\(setting)' must be a single value", program)
+        }
         if option.support == .ignored { ignored.append(setting) }
         if option.kind == .flag {
             guard ["true", "false"].contains(value) else {
@@ -76,10 +74,6 @@ struct ConfigurationFile {
         case _ where value.hasPrefix("{"): throw .unavailableOption("A section in braces (\(setting))")
         default: throw .badOptions("Unrecognized option: \(setting)", program)
         }
-    }
-
-    func notScalar(_ setting: String) -> CommandError {
-        .badOptions("Scalar option '\(setting)' must be a single value", program)
     }
 
     static func trimmed(_ text: Substring) -> String {

@@ -11,7 +11,7 @@ extension Cluster {
         var document = request.target.document ?? [:]
         let isDefault = document.isEmpty
         if isDefault { document = defaultConfiguration(of: own, name) }
-        let isConfig = document["configsvr"]?.truthy ?? (rules.infersConfigServerSet && own.line.role == .config)
+        let isConfig = document["configsvr"]?.truthy ?? (own.line.role == .config)
         if document["version"] == nil { document.append("version", 1) }
         let configuration = try read(document, on: own.host)
         try refuseIgnoredOptions(of: document, action: "initiate")
@@ -39,7 +39,7 @@ extension Cluster {
                     + name)
         }
         try requireReachableEmptyMembers(for: configuration, by: index)
-        let oplogBytes = rules.appliesOplogSize ? try own.line.oplogBytes() : nil
+        let oplogBytes = try own.line.oplogBytes()
         if isConfig, let storage = own.storage, !self[storage].collections.isEmpty || !users.users.isEmpty {
             throw .commandNotSupported(
                 "The sandbox cannot make a config server of a standalone's data. Use an empty data directory.")
@@ -104,7 +104,7 @@ extension Cluster {
     }
 
     private func hostAddress(of own: ServerProcess) -> String {
-        guard rules.initiatesWithHostname, let hostname = servers.container(own.host)?.hostname,
+        guard let hostname = servers.container(own.host)?.hostname,
             servers.host(named: hostname) == own.host
         else { return own.name }
         return "\(hostname.lowercased()):\(own.line.port)"

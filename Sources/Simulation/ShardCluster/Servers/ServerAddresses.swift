@@ -38,7 +38,7 @@ extension Cluster {
     /// The primary of a set. During an election, a driver stays connected through any other member.
     private func server(for set: SetRef) -> Int? {
         if let primary = self[set].primary { return place(.member(set, primary)) }
-        return rules.runsHostsLikeServers ? servers.members(of: set).first { servers.processes[$0].isListening } : nil
+        return servers.members(of: set).first { servers.processes[$0].isListening }
     }
 
     /// The processes that a connection to an address may use over time.

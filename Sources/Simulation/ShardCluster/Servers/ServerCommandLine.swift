@@ -49,8 +49,7 @@ package struct ServerCommandLine: Sendable, Hashable {
         guard let program = ServerProgram(rawValue: first.split(separator: "/").last.map(String.init) ?? first) else {
             throw .serverFailed("bash: \(first): command not found")
         }
-        let options = try ServerOptionReader(
-            program, Array(words.dropFirst()), rules: rules, parser: parser, file: file)
+        let options = try ServerOptionReader(program, Array(words.dropFirst()), parser: parser, file: file)
         self.text = text
         self.program = program
         role = try Self.role(options)
@@ -59,9 +58,7 @@ package struct ServerCommandLine: Sendable, Hashable {
         dbPath = options["dbpath"] ?? (role == .config ? "/data/configdb" : "/data/db")
         keyFile = options["keyFile"]
         auth = options.has("auth") || keyFile != nil
-        binds = (options["bind_ip"] ?? "localhost").split(separator: ",").map {
-            rules.readsOptionsLikeServer ? ConfigurationFile.trimmed($0) : String($0)
-        }
+        binds = (options["bind_ip"] ?? "localhost").split(separator: ",").map(ConfigurationFile.trimmed)
         bindsAll = options.has("bind_ip_all")
         allowsMultipleArbiters = ["true", "1"].contains(options.parameter("allowMultipleArbiters"))
         hasLocalhostException = !["false", "0"].contains(options.parameter("enableLocalhostAuthBypass"))
@@ -71,16 +68,12 @@ package struct ServerCommandLine: Sendable, Hashable {
         pidFile = options["pidfilepath"]
         forks = options.has("fork")
         ignoredOptions = options.ignored
-        if bindsAll, options.has("bind_ip"), !rules.readsOptionsLikeServer {
-            throw .badOptions("BadValue: net.bindIp is not allowed when net.bindIpAll is specified", program)
-        }
         for other in ["auth", "keyFile"] where options.has("noauth") && options.has(other) {
             let setting = other == "auth" ? "auth" : "security.keyFile"
             throw .badOptions("BadValue: \(setting) is not allowed when noauth is specified", program)
         }
         (configSet, configHosts) = try Self.configServers(options)
-        guard rules.runsHostsLikeServers else { return }
-        if forks, logPath == nil, !options.has("syslog") {
+        if forks, logPath == nil, !options.has("syslog"), rules.forkNeedsLog {
             throw .badOptions("BadValue: --fork has to be used with --logpath or --syslog", program)
         }
         if auth, keyFile == nil, replicaSet != nil {

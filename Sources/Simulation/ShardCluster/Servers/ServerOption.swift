@@ -24,10 +24,8 @@ struct ServerOption: Sendable {
 
     var takesFraction: Bool { name == "wiredTigerCacheSizeGB" || support == .ignored }
 
-    static func all(of program: ServerProgram, under rules: ClusterRules) -> [ServerOption] {
-        (accepted + (rules.runsHostsLikeServers ? ignored + unavailable : [])).filter {
-            $0.program ?? program == program && ($0.name != "outputConfig" || rules.parsesConfigurationAsYAML)
-        }
+    static func all(of program: ServerProgram) -> [ServerOption] {
+        (accepted + ignored + unavailable).filter { $0.program ?? program == program }
     }
 
     fileprivate static let accepted: [ServerOption] = table(

@@ -10,7 +10,6 @@ struct ServerOptionReader {
     let program: ServerProgram
     private var values: [(name: String, value: String)] = []
     private let known: [ServerOption]
-    private let rules: ClusterRules
     private(set) var ignored: [String] = []
 
     /// Options that may be repeated.
@@ -19,12 +18,11 @@ struct ServerOptionReader {
     /// - Parameter file: The text of a file on the host; nil if there is none.
     /// - Throws: the program's message for an unknown, repeated, misplaced or incomplete option.
     init(
-        _ program: ServerProgram, _ words: [String], rules: ClusterRules, parser: ConfigurationParser?,
+        _ program: ServerProgram, _ words: [String], parser: ConfigurationParser?,
         file: (String) -> String?
     ) throws(CommandError) {
         self.program = program
-        self.rules = rules
-        known = ServerOption.all(of: program, under: rules)
+        known = ServerOption.all(of: program)
         var index = 0
         while index < words.count {
             let word = words[index]
@@ -35,11 +33,7 @@ struct ServerOptionReader {
             }
             let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
             let name = parts[0] == "-f" ? "config" : String(parts[0].drop { $0 == "-" })
-            let isWellFormed =
-                rules.readsOptionsLikeServer
-                ? !parts[0].hasPrefix("---")
-                : parts[0].hasPrefix("--") || parts[0] == "-f" || name.allSatisfy { $0 == "v" }
-            guard let option = known.first(where: { $0.matches(name: name) }), isWellFormed else {
+            guard let option = known.first(where: { $0.matches(name: name) }), !parts[0].hasPrefix("---") else {
                 throw .badCommandLine("unrecognised option '\(parts[0])'", program)
             }
             guard option.support != .unavailable else { throw .unavailableOption(parts[0]) }
@@ -70,8 +64,8 @@ struct ServerOptionReader {
             throw .badOptions("Error opening config file '\(path)': No such file or directory", program)
         }
         var given = values.map(\.name)
-        if has("bind_ip"), rules.readsOptionsLikeServer { given.append("bind_ip_all") }
-        let file = try ConfigurationFile(text, of: program, known: known, rules: rules, parser: parser)
+        if has("bind_ip") { given.append("bind_ip_all") }
+        let file = try ConfigurationFile(text, of: program, known: known, parser: parser)
         ignored += file.ignored
         for (name, value) in file.options where !given.contains(name) {
             values.append((name, value ?? ""))

@@ -9,7 +9,7 @@ extension Cluster {
     }
 
     func isStandalone(_ node: NodeAddress) -> Bool {
-        guard rules.hasStandalones, case .server(let index) = node else { return false }
+        guard case .server(let index) = node else { return false }
         return servers.processes[index].line.replicaSet == nil
     }
 

@@ -39,7 +39,7 @@ extension Cluster {
     private mutating func start(_ line: ServerCommandLine, on host: String, in directory: String) throws(CommandError)
         -> Int
     {
-        if rules.appliesOplogSize { _ = try line.oplogBytes() }
+        _ = try line.oplogBytes()
         if servers.startsAtOnce { return try startAtOnce(line, on: host, in: directory) }
         try line.checkCacheSize()
         let new = try newProcess(line, on: host, in: directory)
@@ -102,9 +102,7 @@ extension Cluster {
     /// The entry of `processes` that has the same data, or else the same address and no data, or else a new one.
     mutating func slot(for new: ServerProcess) throws(CommandError) -> Int {
         let line = new.line
-        let old = servers.processes.firstIndex {
-            $0.data == new.data && (rules.runsHostsLikeServers || $0.line.dbPath == line.dbPath)
-        }
+        let old = servers.processes.firstIndex { $0.data == new.data }
         if new.data != nil, let old {
             try requireSameSet(old, line, on: new.host)
             return old

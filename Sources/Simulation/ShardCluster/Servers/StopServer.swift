@@ -19,7 +19,7 @@ extension Cluster {
         } else {
             recordStop(of: index, by: signal)
         }
-        guard signal == .term, rules.runsHostsLikeServers else {
+        guard signal == .term else {
             endServer(index, by: .kill)
             return nil
         }
@@ -28,7 +28,7 @@ extension Cluster {
 
     /// - Throws: Unauthorized (13), CommandNotSupported (115) in a ready-made cluster.
     mutating func shutdownCommand(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
-        guard rules.runsHostsLikeServers, let index = server(at: request.node) else {
+        guard let index = server(at: request.node) else {
             throw .commandNotSupported("shutdown is not available in this cluster")
         }
         let arguments = try CommandArguments(request, fields: ["force", "timeoutSecs"])

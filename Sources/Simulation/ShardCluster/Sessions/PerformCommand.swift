@@ -43,10 +43,7 @@ extension Cluster {
         defer { running.endStatement() }
         if let session = request.session {
             if session.isTransaction { return try performInTransaction(definition, request, session) }
-            if session.isRetryable {
-                if !rules.failsRetriesByStatement { try requireRetryable(request) }
-                try endTransaction(before: session)
-            }
+            if session.isRetryable { try endTransaction(before: session) }
         }
         if transactions.isIdle { return try definition.run(&self, request) }
         return try performAmongTransactions(definition, request)
@@ -69,32 +66,7 @@ extension Cluster {
 
     /// Whether a statement's error fails its whole command. A router reports errors per statement instead.
     func endsCommand(_ error: CommandError, _ request: CommandRequest) -> Bool {
-        error.isSessionError && !(rules.failsRetriesByStatement && request.isOnRouter && topology.sharded)
+        error.isSessionError && !(request.isOnRouter && topology.sharded)
     }
 
-    /// - Throws: InvalidOptions (72).
-    private func requireRetryable(_ request: CommandRequest) throws(CommandError) {
-        if request.document.hasStatement(in: "updates", { $0.find("multi") && $0.value.truthy }) {
-            throw .notRetryable("multi=true")
-        }
-        if request.document.hasStatement(in: "deletes", { $0.find("limit") && $0.value.int64 == 0 }) {
-            throw .notRetryable("limit=0")
-        }
-    }
-}
-
-extension BSONDocument {
-    /// Whether any statement of a batch satisfies a condition, without decoding it.
-    fileprivate func hasStatement(in field: String, _ isOne: (inout BSONCursor) -> Bool) -> Bool {
-        withCursor { cursor in
-            guard cursor.find(field), cursor.type == .array else { return false }
-            var statements = cursor.nested
-            while statements.next() {
-                guard statements.type == .document else { continue }
-                var fields = statements.nested
-                if isOne(&fields) { return true }
-            }
-            return false
-        }
-    }
 }

@@ -57,7 +57,7 @@ extension Cluster {
             return
         }
         let version = catalog.collections[name]?.chunks.version ?? .none
-        changeChunks(of: name) { [rules] chunks, _ in chunks.merge(run, keepsJumbo: rules.flagsJumboLikeServer) }
+        changeChunks(of: name) { chunks, _ in chunks.merge(run) }
         let merged = catalog.collections[name]?.chunks.version ?? .none
         logConfigChange(
             what, name.text,

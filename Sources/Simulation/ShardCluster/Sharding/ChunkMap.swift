@@ -58,9 +58,7 @@ package struct ChunkMap: Sendable, Equatable {
     /// Moves a range inside one chunk to another shard. The range gets the next major version, and the remainders on
     /// either side get the following minor versions. If there is no remainder, another chunk of the donor gets one, so
     /// that the donor's version increases too.
-    package mutating func move(
-        _ range: ShardKeyRange, to shard: ShardID, since: BSONTimestamp, keepsJumbo: Bool = true, newID: () -> ObjectID
-    ) {
+    package mutating func move(_ range: ShardKeyRange, to shard: ShardID, since: BSONTimestamp, newID: () -> ObjectID) {
         let index = index(containing: range.min.key)
         let whole = chunks[index]
         version = version.nextMajor
@@ -83,7 +81,7 @@ package struct ChunkMap: Sendable, Equatable {
                     range: ShardKeyRange(min: range.max, max: whole.max), shard: whole.shard, version: version,
                     id: newID(), onCurrentShardSince: whole.onCurrentShardSince))
         }
-        if keepsJumbo, whole.jumbo {
+        if whole.jumbo {
             for piece in pieces.indices { pieces[piece].jumbo = true }
         }
         replace(index..<index + 1, with: pieces)
@@ -96,7 +94,7 @@ package struct ChunkMap: Sendable, Equatable {
     }
 
     /// Merges adjacent chunks of one shard.
-    package mutating func merge(_ range: ClosedRange<Int>, keepsJumbo: Bool = true) {
+    package mutating func merge(_ range: ClosedRange<Int>) {
         let parts = chunks[range]
         guard let first = parts.first, let last = parts.last else { return }
         version = version.nextMinor
@@ -104,7 +102,6 @@ package struct ChunkMap: Sendable, Equatable {
         merged.range = ShardKeyRange(min: first.min, max: last.max)
         merged.version = version
         merged.onCurrentShardSince = parts.map(\.onCurrentShardSince).max() ?? first.onCurrentShardSince
-        merged.jumbo = keepsJumbo && first.jumbo
         replace(Range(range), with: [merged])
     }
 

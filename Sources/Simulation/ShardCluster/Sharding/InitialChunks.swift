@@ -42,7 +42,7 @@ extension Cluster {
         let inner = InitialChunks.bounds(InitialChunks.hashedSplitPoints(count), of: pattern)
         let bounds = [pattern.globalMin] + inner + [pattern.globalMax]
         let owners = count > 1 ? initialOwners : [primary]
-        let perShard = rules.createsChunksLikeServer ? 1 : max(1, count / owners.count)
+        let perShard = requestedChunkCount == nil ? 1 : max(1, count / owners.count)
         var version = ChunkVersion(1, 0)
         return (0..<bounds.count - 1).map { index in
             defer { version = version.nextMinor }
@@ -55,11 +55,16 @@ extension Cluster {
 
     /// An empty collection whose key begins with a hashed field gets as many chunks as there are shards. Draining shards
     /// count, although they get none.
-    func initialChunkCount(
-        _ arguments: CommandArguments, _ pattern: ShardKeyPattern, empty: Bool
-    ) throws(CommandError) -> Int {
-        let wanted = try arguments.integer("numInitialChunks") ?? 0
-        guard rules.createsChunksLikeServer else { return try legacyChunkCount(wanted, pattern, empty: empty) }
-        return pattern.hasHashedPrefix && empty ? max(1, activeShards.count) : 1
+    func initialChunkCount(_ pattern: ShardKeyPattern, empty: Bool) -> Int {
+        requestedChunkCount ?? (pattern.hasHashedPrefix && empty ? max(1, activeShards.count) : 1)
+    }
+
+    /// Shards an empty collection by a hashed field into many chunks, for benchmarks and swarms. MongoDB 8.0 has no command
+    /// for this.
+    package mutating func shardCollection(_ name: Namespace, hashing field: String, chunks: Int) -> CommandOutcome {
+        requestedChunkCount = chunks
+        defer { requestedChunkCount = nil }
+        let key = BSONDocument([(field, "hashed")])
+        return begin(["shardCollection": .string(name.text), "key": .document(key)], database: "admin")
     }
 }

@@ -25,7 +25,7 @@ extension Cluster {
         let shape = BulkShape(batch)
         let parts = try bulkParts(of: shape, in: name, router: router)
         for part in parts {
-            if rules.fullDiskAffectsLoads { try requireDiskSpace(on: part.shard) }
+            try requireDiskSpace(on: part.shard)
             _ = try shards[part.shard.slot].collections.update(name) { stored throws(CommandError) in
                 try stored.checkTakesBulk(field: batch.field)
             }

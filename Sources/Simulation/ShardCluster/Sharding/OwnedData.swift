@@ -89,8 +89,7 @@ extension Cluster {
         guard let donor = self[from].collections[entry.namespace], let index = donor.keyIndex(for: entry.pattern) else {
             return DocumentTotals()
         }
-        let payload = try donor.payload(
-            of: entry.pattern.keyRange(range), keyIndex: index, skippingDuplicates: rules.copiesMultikeyDocumentsOnce)
+        let payload = try donor.payload(of: entry.pattern.keyRange(range), keyIndex: index)
         saveUndoCopy(of: entry.namespace, on: to)
         if self[to].collections[entry.namespace] == nil {
             shards[to.slot].collections[entry.namespace] = try emptyCopy(of: donor)

@@ -43,12 +43,7 @@ extension Cluster {
         _ name: Namespace, matching matcher: Matcher, router: Int
     ) throws(CommandError) -> [ShardID]? {
         guard placement(of: name, router: router) != nil else { return nil }
-        do throws(CommandError) {
-            return try shardsOwning(name, router: router) { [rules] in $0.shards(matching: matcher, rules: rules) }
-        } catch {
-            guard rules.readsDroppedDatabaseAsEmpty else { throw error }
-            return nil
-        }
+        return try? shardsOwning(name, router: router) { $0.shards(matching: matcher) }
     }
 
     private mutating func shardsOwning(

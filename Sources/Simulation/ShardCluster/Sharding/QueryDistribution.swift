@@ -31,7 +31,7 @@ struct QueryDistribution {
             }
             return (ranges == [.prefix(first.low)] ? .singleShard : .multiShard, ranges)
         }
-        let points = (try? ReshardedData(donors, keyedBy: pattern))?.pointsBySize(Self.partCount - 1, besides: []) ?? []
+        let points = (try? ReshardedData(donors, keyedBy: pattern))?.pointsBySize(Self.partCount - 1) ?? []
         let bounds = [pattern.globalMin] + points.sorted() + [pattern.globalMax]
         parts = zip(bounds, bounds.dropFirst()).map { pattern.keyRange(ShardKeyRange(min: $0, max: $1)) }
     }

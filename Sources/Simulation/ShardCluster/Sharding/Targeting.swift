@@ -6,11 +6,8 @@ extension RoutingTable {
     ///
     /// As in mongos, a filter that is always false has no bounds and goes to all shards, and one whose bounds are empty goes
     /// to the first chunk's shard.
-    func shards(matching matcher: Matcher, rules: ClusterRules) -> [ShardID] {
+    func shards(matching matcher: Matcher) -> [ShardID] {
         if let key = matcher.equalities.flatMap(pattern.key(in:)) { return [shard(owning: key)] }
-        guard rules.targetsLikeMongos else {
-            return (matcher.keyBounds(for: pattern.shape)?.ranges).map(shards(owning:)) ?? chunks.shards
-        }
         guard let ranges = pattern.ranges(targetedBy: matcher) else { return chunks.shards }
         return ranges.isEmpty ? [shard(owning: pattern.globalMin.key)] : shards(owning: ranges)
     }

@@ -9,15 +9,14 @@ extension Cluster {
     mutating func zonedChunks(
         _ pattern: ShardKeyPattern, zones: [ZoneRange], presplit: Bool, since: BSONTimestamp
     ) -> [Chunk] {
-        // The server gives chunks to the draining shards of a zone too.
-        let recipients = activeShards.filter { rules.createsChunksLikeServer || !self[$0].isDraining }
         let gapOwners = initialOwners
         var chunksPerZone: [String: Int] = [:]
         var chunks: [Chunk] = []
         var version = ChunkVersion(1, 0)
         var lower = pattern.globalMin
         func add(upTo upper: KeyBound, _ zone: String?) {
-            let members = zone.map { zone in recipients.filter { self[$0].zones.contains(zone) } } ?? []
+            // The server gives chunks to the draining shards of a zone too.
+            let members = zone.map { zone in activeShards.filter { self[$0].zones.contains(zone) } } ?? []
             let owners = members.isEmpty ? gapOwners : members
             let turn = chunksPerZone[zone ?? "", default: 0]
             chunksPerZone[zone ?? "", default: 0] += 1
@@ -31,7 +30,7 @@ extension Cluster {
         for zone in zones {
             if lower < zone.range.min { add(upTo: zone.range.min, nil) }
             if presplit {
-                let members = recipients.filter { self[$0].zones.contains(zone.zone) }.count
+                let members = activeShards.filter { self[$0].zones.contains(zone.zone) }.count
                 for point in Self.hashBounds(in: zone.range, of: pattern, count: members) {
                     add(upTo: point, zone.zone)
                 }
@@ -69,7 +68,6 @@ extension Cluster {
                 "'presplitHashedZones' is only supported when the collection is empty, zones are set up and shard key "
                     + "pattern has a hashed field")
         }
-        guard rules.createsChunksLikeServer else { return }
         if hashed > 0 {
             for zone in zones { try Self.requireAllHashes(in: zone, at: hashed) }
         } else if zones.map(\.range) != [pattern.keySpace] {

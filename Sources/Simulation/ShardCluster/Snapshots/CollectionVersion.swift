@@ -120,7 +120,6 @@ extension Cluster {
 
     /// The deployment that clients now find at a set's addresses, once none of the set's own servers has an address.
     package func replacement(of set: ShardID) -> ShardID? {
-        guard rules.followsReplacedServers else { return nil }
         func deployment(of process: ServerProcess) -> ShardID? {
             if case .member(.shard(let shard), _) = process.place { shard } else { process.storage }
         }

@@ -71,15 +71,14 @@ package struct FindSnapshot: Sendable {
             cluster[shard].collections[namespace].map {
                 ReadSource.Part(
                     shard: shard, stored: $0, hidden: cluster.hiddenRanges(of: namespace, on: shard),
-                    computesBulk: cluster.rules.computesBulkReads)
+                    computesBulk: cluster.computesBulkReads)
             }
         }
         let source = ReadSource(parts: parts, pattern: cluster.routingTable(of: namespace)?.pattern)
         let key = request.isOnRouter ? cluster.filteredKey(of: namespace, for: query.matcher) : nil
         return parts.map {
             TrialPlanner(
-                query: query, write: nil, command: command, part: $0, source: source, filteredKey: key,
-                rules: cluster.rules)
+                query: query, write: nil, command: command, part: $0, source: source, filteredKey: key)
         }
     }
 }

@@ -47,7 +47,7 @@ extension Cluster {
     func query(_ filter: BSONDocument, on ruler: KeyRuler) -> KeyAxis.Query? {
         guard let matcher = try? Matcher(filter) else { return nil }
         let conditions = filter.compactMap { KeyAxis.Condition(field: $0.key, $0.value) }
-        let asked = ruler.entry.table.shards(matching: matcher, rules: rules)
+        let asked = ruler.entry.table.shards(matching: matcher)
         var query = KeyAxis.Query(
             filter: filter, conditions: conditions.count == filter.count ? conditions : nil,
             shards: asked.compactMap(ruler.shards.firstIndex))

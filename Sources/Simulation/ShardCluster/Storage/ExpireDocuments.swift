@@ -40,7 +40,7 @@ extension Cluster {
             for shard in shards { for (_, stored) in shard.collections { WorkMeter.spend(4 * stored.indexes.count) } }
         }
         deleteExpired()
-        for set in shards.filter({ $0.state == .unattached }).map(\.id) where rules.expiresOnIndependentSets {
+        for set in shards.filter({ $0.state == .unattached }).map(\.id) {
             enter(independentSet: set)
             deleteExpired()
             leave(independentSet: set)

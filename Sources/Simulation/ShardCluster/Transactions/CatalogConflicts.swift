@@ -18,16 +18,12 @@ extension Cluster {
             running.failTransaction(with: error)
             throw error
         }
-        guard rules.queuesReadsBehindChanges, let serial = running.transaction?.serial else { return }
+        guard let serial = running.transaction?.serial else { return }
         transactions.update(serial) { if !$0.used.contains(name) { $0.used.append(name) } }
     }
 
     private func catalogConflict(reading name: Namespace, on shard: ShardID) -> CommandError? {
-        guard rules.queuesReadsBehindChanges, let active = running.transaction,
-            let transaction = transactions[active.serial]
-        else {
-            return nil
-        }
+        guard let active = running.transaction, let transaction = transactions[active.serial] else { return nil }
         return lockTimeout(of: transaction, using: name, on: shard)
     }
 
@@ -72,7 +68,7 @@ extension Cluster {
 
     /// Nil outside of transactions, and once the running one has locked the collection by writing to it.
     private func catalogChange(of name: Namespace, on shard: ShardID) -> (CatalogChange, Transaction)? {
-        guard rules.conflictsWithCatalogChanges, let active = running.transaction,
+        guard let active = running.transaction,
             let transaction = transactions[active.serial],
             let participant = transaction.participants.first(where: { $0.shard == shard }),
             !participant.written.contains(name),
@@ -88,7 +84,6 @@ extension Cluster {
 
     /// - Throws: WriteConflict (112) if another client has created a collection that the participant creates.
     func requireUnusedNames(for participant: Participant) throws(CommandError) {
-        guard rules.conflictsWithCatalogChanges else { return }
         for change in participant.operations
         where change.createsCollection && self[participant.shard].collections[change.namespace] != nil {
             throw CommandError(.writeConflict, "Collection namespace '\(change.namespace)' is already in use.")

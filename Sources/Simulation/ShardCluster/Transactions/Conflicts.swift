@@ -23,9 +23,9 @@ extension Cluster {
         else { return collectCreation(operation, in: name, object, record, on: shard) }
         let real = running.transaction?.displaced.first { $0.shard == shard }?.collections[name]
         let before = base.document(withID: id)
-        var keys = base.uniqueKeys(of: before, in: name, on: shard, rules)
+        var keys = base.uniqueKeys(of: before, in: name, on: shard)
         if operation != .delete {
-            keys += (self[shard].collections[name] ?? base).uniqueKeys(of: object, in: name, on: shard, rules)
+            keys += (self[shard].collections[name] ?? base).uniqueKeys(of: object, in: name, on: shard)
         } else if keys.isEmpty {
             keys = [base.idKey(id, in: name, on: shard)]
         }
@@ -54,7 +54,7 @@ extension Cluster {
             keys = [LockKey(shard: shard, namespace: name, index: "", key: IndexKey(Int64(0)))]
         } else {
             // No other transaction can see its new collection.
-            keys = self[shard].collections[name]?.uniqueKeys(of: object, in: name, on: shard, rules) ?? []
+            keys = self[shard].collections[name]?.uniqueKeys(of: object, in: name, on: shard) ?? []
         }
         let change = TransactionOperation(
             operation: operation, namespace: name, object: object, target: nil, before: nil, record: record)
@@ -93,7 +93,7 @@ extension Cluster {
         else { return }
         let keys =
             operation == .delete
-            ? [stored.idKey(id, in: name, on: shard)] : stored.uniqueKeys(of: object, in: name, on: shard, rules)
+            ? [stored.idKey(id, in: name, on: shard)] : stored.uniqueKeys(of: object, in: name, on: shard)
         if keys.contains(where: { transactions.holder(of: $0) != nil }) { running.conflictsWithTransaction = true }
     }
 
@@ -134,14 +134,12 @@ extension StoredCollection {
 
     /// A document's keys in the unique indexes.
     func uniqueKeys(
-        of document: BSONDocument?, in name: Namespace, on shard: ShardID, _ rules: ClusterRules
+        of document: BSONDocument?, in name: Namespace, on shard: ShardID
     ) -> [LockKey] {
         guard let document else { return [] }
         var found: [LockKey] = []
         for index in storedIndexes where index.isUnique {
-            let keys =
-                try? rules.locksOnlyIndexedKeys ? index.definition.keys(of: document) : index.fields.keys(of: document)
-            guard let keys else { continue }
+            guard let keys = try? index.definition.keys(of: document) else { continue }
             let all: [IndexKey] =
                 switch keys {
                 case .one(let key): [key]

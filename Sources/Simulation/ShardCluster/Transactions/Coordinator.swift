@@ -80,7 +80,7 @@ extension Cluster {
     private mutating func continueCommit(_ serial: UInt32, in span: Micros) {
         guard transactions[serial]?.coordinator?.isScheduled == false else { return }
         transactions.update(serial) { $0.coordinator?.isScheduled = true }
-        if rules.commitsWithMajority { requestJournalFlushes(for: serial) }
+        requestJournalFlushes(for: serial)
         events.schedule(.transactionStep(serial), at: now + span)
     }
 
@@ -95,7 +95,7 @@ extension Cluster {
 
     /// Retries a blocked step after an eighth of its elapsed time, so that it finishes soon after it is unblocked.
     private mutating func retryStep(_ serial: UInt32) {
-        guard rules.commitsWithMajority, let start = transactions[serial]?.coordinator?.stepStartedAt else {
+        guard let start = transactions[serial]?.coordinator?.stepStartedAt else {
             return continueCommit(serial, in: CommitTimes.retry)
         }
         continueCommit(serial, in: min(max((now - start) / 8, CommitTimes.oneWay), CommitTimes.retry))
@@ -234,7 +234,7 @@ extension Cluster {
         }
         for participant in transactions[serial]?.participants ?? []
         where !isDurable(participant.committed, on: participant.shard) { isComplete = false }
-        if rules.commitsWithMajority, isComplete || !awaitsAcks { answerCommit(serial, nil) }
+        if isComplete || !awaitsAcks { answerCommit(serial, nil) }
         guard isComplete else { return retryStep(serial) }
         enter(.deletingCoordinatorDoc, serial)
     }
@@ -242,7 +242,7 @@ extension Cluster {
     /// Whether the reply waits until the locks are released. In calm sets they are released before it arrives, and it
     /// does not wait for a participant that is unavailable.
     private func awaitsAcknowledgements(_ transaction: Transaction, home: ShardID) -> Bool {
-        rules.commitsWithMajority && transaction.participants.contains { self[$0.shard].replicaSet.isDisturbed }
+        transaction.participants.contains { self[$0.shard].replicaSet.isDisturbed }
             && transaction.participants.allSatisfy { shardCanCommit($0.shard) && isLinked(home, $0.shard) }
     }
 

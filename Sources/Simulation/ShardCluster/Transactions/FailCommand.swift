@@ -31,7 +31,7 @@ extension Cluster {
         else { return nil }
         let data = failPoints[place].data
         if let name = data["namespace"]?.string, (try? request.namespace())?.text != name { return nil }
-        if let name = data["appName"]?.string, clients[request.client].application != name, rules.failsByApplication {
+        if let name = data["appName"]?.string, clients[request.client].application != name {
             return nil
         }
         let (takesEffect, isOver) = failPoints[place].evaluate()
@@ -84,7 +84,7 @@ extension Cluster {
         switch outcome {
         case .reply(let reply, let latency): return .reply(change.applied(to: reply), latency: latency + change.delay)
         case .waiting(let operation):
-            if rules.failsWaitingCommands { operations.replyChanges[operation] = change }
+            operations.replyChanges[operation] = change
             return outcome
         }
     }

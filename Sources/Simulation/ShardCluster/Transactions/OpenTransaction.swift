@@ -141,7 +141,6 @@ extension Cluster {
             switch name {
             case "$out", "$merge":
                 throw .operationNotSupportedInTransaction("\(name) cannot be used in a transaction")
-            case _ where !rules.refusesUnionInTransaction: continue
             case "$unionWith", "$collStats", "$indexStats":
                 throw .operationNotSupportedInTransaction(
                     "Stage not supported inside of a multi-document transaction: \(name)")

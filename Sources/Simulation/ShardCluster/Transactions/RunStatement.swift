@@ -59,7 +59,7 @@ extension Cluster {
         do throws(CommandError) { try enter(shard, for: name, in: transaction) } catch {
             // Fail the whole command: as a write error it would lose its label, and drivers would not retry the
             // transaction.
-            if rules.failsStatementsOnTransientErrors { running.failTransaction(with: error) }
+            running.failTransaction(with: error)
             throw error
         }
     }

@@ -59,7 +59,7 @@ extension Cluster {
     func transactionStatistics(_ request: CommandRequest) -> BSONDocument {
         let open = transactions.open
         var reply: BSONDocument = [
-            "currentActive": rules.widened(0), "currentInactive": .int64(Int64(open.count)),
+            "currentActive": .int64(0), "currentInactive": .int64(Int64(open.count)),
             "currentOpen": .int64(Int64(open.count)),
             "totalStarted": .int64(Int64(transactions.started)),
             "totalCommitted": .int64(Int64(transactions.committed)),

@@ -26,8 +26,7 @@ extension Cluster {
         }
         let privileges = privileges(of: request.client)
         for (action, resource) in requirements(ofReport: request) ?? requirements(privilege, request) {
-            let mustBeNamed = rules.authorizesLikeServer && resource.isInConfigOrLocal
-            let usable = mustBeNamed ? privileges.filter { $0.resource != .allDatabases } : privileges
+            let usable = resource.isInConfigOrLocal ? privileges.filter { $0.resource != .allDatabases } : privileges
             guard usable.contains(where: { $0.allows(action, on: resource) }) else {
                 if isOwnUsersInfo(request, names) { continue }
                 throw .unauthorized(
@@ -60,9 +59,7 @@ extension Cluster {
     /// The localhost exception: on admin, some commands need no login while no user exists.
     private func isLocalhostException(_ request: CommandRequest) -> Bool {
         guard request.traits.contains(.allowedBeforeFirstUser), request.database == "admin" else { return false }
-        guard rules.readsLocalhostAuthBypass, servers.isInUse, let process = server(at: request.node) else {
-            return true
-        }
+        guard servers.isInUse, let process = server(at: request.node) else { return true }
         return servers.processes[process].line.hasLocalhostException && !seat.remoteProcesses.contains(process)
     }
 
@@ -146,9 +143,7 @@ extension Cluster {
     ) throws(CommandError) {
         switch request.node {
         case .primary(let shard), .member(let shard, _):
-            guard rules.restrictsDirectShardOperations, activeShards.count > 1, activeShards.contains(shard) else {
-                return
-            }
+            guard activeShards.count > 1, activeShards.contains(shard) else { return }
         default: return
         }
         let isInternal = ["admin", "config", "local"].contains(request.database)

@@ -45,13 +45,13 @@ extension Cluster {
             }
             return found
         }
-        if rules.logsInAsServer, request.client.connection != nil,
+        if request.client.connection != nil,
             clients.users(of: request.client).contains(where: { $0 != conversation.account })
         {
             throw .authenticationFailed("Each client connection may only be authenticated once.")
         }
         let options = try arguments.document("options")
-        conversation.skipsEmptyExchange = !rules.logsInAsServer || options?["skipEmptyExchange"]?.truthy == true
+        conversation.skipsEmptyExchange = options?["skipEmptyExchange"]?.truthy == true
         clients[request.client].conversation = conversation
         return step(conversation.serverFirst, isDone: false)
     }

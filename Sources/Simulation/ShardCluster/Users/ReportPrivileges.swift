@@ -5,13 +5,12 @@ import QueryLanguage
 extension Cluster {
     /// The privileges to which a list is limited; nil if the client needs none.
     func listFilter(of request: CommandRequest) -> [Privilege]? {
-        guard rules.authorizesLikeServer, requiresLogin(request.node), request.client != .trusted else { return nil }
+        guard requiresLogin(request.node), request.client != .trusted else { return nil }
         return privileges(of: request.client)
     }
 
     /// Replaces the requirements of the command's definition; nil where those apply.
     func requirements(ofReport request: CommandRequest) -> [(String, Resource)]? {
-        guard rules.authorizesLikeServer else { return nil }
         let options = request.document
         switch request.name {
         case "listDatabases": return options["authorizedDatabases"]?.truthy == false ? nil : []

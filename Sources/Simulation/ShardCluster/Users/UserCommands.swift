@@ -116,7 +116,7 @@ extension Cluster {
 
     private mutating func removeUsers(where isDropped: (AccountName) -> Bool) {
         users.removeUsers { isDropped($0.name) }
-        if rules.logsOutDroppedUsers { clients.logOut(where: isDropped) }
+        clients.logOut(where: isDropped)
     }
 
     fileprivate mutating func changeRoles(

@@ -38,7 +38,7 @@ extension TrafficWorld {
 
     /// `ipHash` sees the calling server. `consistentHash` sees the user whose request caused the call, if there is one.
     private func hashKey(ofCall call: Int32, _ algorithm: BalancingAlgorithm) -> UInt64? {
-        guard algorithm == .ipHash || algorithm == .consistentHash, rules.hashesCalls, let caller = parent(ofCall: call)
+        guard algorithm == .ipHash || algorithm == .consistentHash, let caller = parent(ofCall: call)
         else { return nil }
         var origin = caller
         while let next = parent(ofCall: origin) { origin = next }

@@ -6,10 +6,8 @@ extension TrafficWorld {
         let service = Int(requests[message].consumer)
         guard services[service].messages.count < services[service].settings.queueLimit || idleServer(of: service) != nil
         else { return respond(message, .overloaded) }
-        if rules.detachesMessages {
-            endAttempt(message, .ok)
-            requests[message].isDetached = true
-        }
+        endAttempt(message, .ok)
+        requests[message].isDetached = true
         if isTracing { traceMessage(message, behind: services[service].messages.count) }
         requests[message].state = .published
         services[service].messages.append(message, in: &requests)

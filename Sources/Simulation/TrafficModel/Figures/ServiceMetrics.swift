@@ -97,7 +97,7 @@ extension TrafficWorld {
         for outcome in Outcome.allCases where outcome != .ok {
             let count = outcomes[Int(outcome.rawValue)]
             guard count > 0 else { continue }
-            if rules.startsErrorsAtZero, !metrics.hasSeries(Outcome.meter.metrics[0], outcome.name) {
+            if !metrics.hasSeries(Outcome.meter.metrics[0], outcome.name) {
                 Outcome.meter.sample(0, outcome.name, at: max(0, now - MetricStore.interval), into: &metrics)
             }
             Outcome.meter.sample(count, outcome.name, at: now, into: &metrics)

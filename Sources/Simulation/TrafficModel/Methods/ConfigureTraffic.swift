@@ -86,7 +86,6 @@ extension TrafficWorld {
             if given.document.keys.allSatisfy({ known.contains($0) }) { return (part, place) }
         }
         if let first = matches.first { return first }
-        guard rules.reconfigures else { return (.balancer, try place(ofBalancer: name)) }
         let names: [String] = TrafficPart.allCases.flatMap { configurableNames($0) }.compactMap { $0 }
         let remedy: String = names.isEmpty ? "None has been created yet." : "Available: \(Names.list(names))."
         throw .badValue("There is no balancer, service or group of clients \"\(name)\". \(remedy)")
@@ -96,9 +95,9 @@ extension TrafficWorld {
     private func configurableNames(_ part: TrafficPart) -> [String?] {
         switch part {
         case .balancer: balancers.map { $0.isHidden ? nil : $0.settings.name }
-        case .global: rules.configuresGlobalBalancers ? globals.map { $0.settings.name } : []
-        case .service: rules.reconfigures ? services.map { $0.settings.name } : []
-        case .clients: rules.reconfigures ? clients.map { $0.isCall ? nil : $0.settings.name } : []
+        case .global: globals.map { $0.settings.name }
+        case .service: services.map { $0.settings.name }
+        case .clients: clients.map { $0.isCall ? nil : $0.settings.name }
         case .call: clients.map { $0.isCall ? $0.settings.name : nil }
         }
     }

@@ -52,7 +52,7 @@ extension TrafficWorld {
             "start", .starts(.load, "the load"), [name, .options(ClientSettings.options)], "Starts clients.",
             #""shop", { to: "lb", rate: 200, timeout: "1s" }"#
         ) { traffic, call in
-            try traffic.start(try ClientSettings(call), abandonsRequests: traffic.rules.reconfigures)
+            try traffic.start(try ClientSettings(call))
             return ["ok": 1]
         },
         .writes(

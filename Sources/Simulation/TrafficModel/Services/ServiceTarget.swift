@@ -9,9 +9,7 @@ extension TrafficWorld {
     /// CPU is the busy share of the time that the workers or the CPU limit allow. Memory is a percentage of the limit,
     /// or else of the request. The query rate is a server's arrival rate. Servers that are down count as unready
     /// instances. Nil if there is no such service.
-    ///
-    /// - Parameter excludesWaiting: Whether the CPU leaves out the time in which workers wait.
-    package func scalingMetrics(of name: String, at now: Micros, excludesWaiting: Bool) -> ScalingMetrics? {
+    package func scalingMetrics(of name: String, at now: Micros) -> ScalingMetrics? {
         guard let place = serviceNames.firstIndex(of: name) else { return nil }
         let since = max(0, now - Self.scalingWindow)
         let servers = services[place].servers.map { self.servers[Int($0)] }
@@ -28,8 +26,7 @@ extension TrafficWorld {
                 figures[.memory] = 100 * Double(bytes) / 1_073_741_824 / figures.memoryGiB
             }
             let usage = server.usage(since: since, now: now)
-            let cpu = excludesWaiting ? usage?.cpu : server.utilisation(since: since, now: now)
-            figures[.cpu] = cpu.map { min(100, $0 * 100) }
+            figures[.cpu] = usage.map { min(100, $0.cpu * 100) }
             figures[.busyWorkers] = usage.map { min(100, $0.workers * 100) }
             if let mark = server.mark(since: since), mark.at < now {
                 figures[.queryRate] = Double(server.arrivals - mark.arrivals) / (now - mark.at).inSeconds

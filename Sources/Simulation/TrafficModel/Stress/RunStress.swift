@@ -12,8 +12,7 @@ extension TrafficWorld {
         guard stress.tests.count < StressTestRegistry.limit else {
             throw .badValue("A sandbox can have at most \(StressTestRegistry.limit) stress tests.")
         }
-        guard !stress.tests.contains(where: { $0.plan.name == plan.name && (!rules.reusesTestNames || !$0.hasEnded) })
-        else {
+        guard !stress.tests.contains(where: { $0.plan.name == plan.name && !$0.hasEnded }) else {
             throw Names.inUse("stress test", plan.name)
         }
         let busy = stress.tests.filter { !$0.hasEnded }.map(\.client)
@@ -24,7 +23,7 @@ extension TrafficWorld {
         }
         var client = plan.client
         client.name = free
-        try start(client, abandonsRequests: rules.reconfigures)
+        try start(client)
         _ = try takeRecords(of: free)
         stress.tests.append(StressTest(plan, client: free, began: now))
         outbox.schedule(stress.tests.count - 1, at: now + Self.stressTick)

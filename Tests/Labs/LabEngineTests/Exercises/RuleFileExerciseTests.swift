@@ -47,29 +47,13 @@ import TrafficModel
     }
 
     @Test(arguments: [
-        (file(rule: #"expr: up, annotations: { a: "{{ $value }" }"#), true),
-        (file(rule: #"expr: "max_over_time(up[1m] OFFSET -1m)""#), true),
-        (file(rule: "expr: up", group: "name: a, interval: 1m"), false), (file(rule: "expr: vector(time())"), false),
+        (file(rule: #"expr: up, annotations: { a: "{{ $value }" }"#), false),
+        (file(rule: #"expr: "max_over_time(up[1m] OFFSET -1m)""#), false),
+        (file(rule: "expr: up", group: "name: a, interval: 1m"), true), (file(rule: "expr: vector(time())"), true),
     ])
-    func releasedWorkKeepsItsVerdict(input: Input, passedBefore: Bool) throws {
-        for (behaviour, passes) in [20: passedBefore, 21: !passedBefore] {
-            var session = try Self.session()
-            session.rules = InputRules(behaviour: behaviour)
-            #expect(session.type(input).last?.exerciseResult?.isCorrect == passes, "behaviour \(behaviour)")
-        }
-    }
-
-    @Test(arguments: [
-        ("prometheus.query('time()')", true), ("prometheus.graph('delta(up[1m])')", true),
-        ("prometheus.query('up or changes')", false),
-    ])
-    func releasedWorkLacksTheNewFunctions(command: String, wasRefused: Bool) throws {
-        for (behaviour, isRefused) in [20: wasRefused, 21: false] {
-            var session = try Self.session()
-            session.rules = InputRules(behaviour: behaviour)
-            let errors = session.type(.command(command)).errors
-            #expect(errors.isEmpty != isRefused, "behaviour \(behaviour): \(errors)")
-        }
+    func aRuleFileIsCheckedAsByPrometheus(input: Input, passes: Bool) throws {
+        var session = try Self.session()
+        #expect(session.type(input).last?.exerciseResult?.isCorrect == passes)
     }
 
     @Test(arguments: [

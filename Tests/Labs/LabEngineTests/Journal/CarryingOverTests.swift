@@ -198,16 +198,6 @@ struct CarryingOverTests {
         #expect(try outputs(of: commands, behaviour: 9) == ("3002", "3002"))
     }
 
-    @Test("Lines of behaviour 9 are routed as they were then")
-    func routing() throws {
-        let commands = [
-            #"sh.shardCollection("shop.c", { n: 1 })"#,
-            #"sh.moveRange("shop.c", "shard-02", { n: 5 }, { n: MaxKey() })"#,
-            #"db.getSiblingDB("shop").c.find({ n: { $lt: 5 } }).explain().queryPlanner.winningPlan.shards.length"#,
-        ]
-        #expect(try outputs(of: commands, behaviour: 9) == ("1", "2"))
-    }
-
     @Test("An undo to a state from before the replay does not bring the old rules back")
     func undoneReplay() throws {
         var old = try Shop.session()

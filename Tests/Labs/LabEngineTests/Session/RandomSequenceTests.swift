@@ -49,9 +49,4 @@ import Testing
         #expect(session.points == 1)
     }
 
-    @Test func earlierWorkKeepsItsCollision() throws {
-        var session = try session()
-        session.rules.behaviour = 16
-        #expect(session.type(.command("db.jars.insertOne({})")).errors.count == 1)
-    }
 }

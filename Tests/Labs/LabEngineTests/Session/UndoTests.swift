@@ -105,16 +105,15 @@ struct UndoTests {
     }
 
     @Test(
-        "A read-only command or command line is skipped, except in work of an earlier behaviour",
+        "A read-only command or command line is skipped",
         arguments: [
             "db.runCommand('ping')", "db.adminCommand({ listShards: 1 })", "db.runCommand({ find: 'items' })",
             "db.runCommand({ aggregate: 'items', pipeline: [], cursor: {} })", "ec2.exec('host', 'nohup ls &')",
-        ], [10, 11])
-    func readCommands(read: String, behaviour: Int) throws {
+        ])
+    func readCommands(read: String) throws {
         var session = try sessionWithHost()
-        session.rules = InputRules(behaviour: behaviour)
         session.type(.command(read))
-        #expect(session.undoHistory.count == (behaviour == 10 ? 2 : 1))
+        #expect(session.undoHistory.count == 1)
     }
 
     @Test(

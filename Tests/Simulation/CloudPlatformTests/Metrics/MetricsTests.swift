@@ -95,16 +95,6 @@ import Testing
         #expect(try world.call("metrics.max", "shard_commit_lag").double ?? 0 > 0.9)
     }
 
-    /// An attempt of an earlier release may have stored these replies.
-    @Test func earlierRulesHaveNoDashboardMetrics() throws {
-        var world = World()
-        let rules = SimulationRules(behaviour: 14)
-        world.platform.setRules(rules, cluster: &world.cluster)
-        world.wait(.seconds(20 as Int64))
-        #expect(try world.call("metrics.names", "shard_") == ["shard_bytes"])
-        #expect(try world.call("metrics.prometheus").string?.split(separator: "shard_lag").count == 1)
-    }
-
     @Test func percentileIsOneOfTheSamples() throws {
         var world = try loaded()
         let values = try #require(try world.call("metrics.series", "batch_execution_times").array)

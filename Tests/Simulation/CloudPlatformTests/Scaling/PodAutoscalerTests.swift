@@ -42,14 +42,6 @@ import Testing
         #expect(try Script.wanted(hpa(size, behavior), [["cpu": 1_000]]) == [with])
     }
 
-    @Test func earlierRulesAddFourPodsWithoutBehavior() throws {
-        var world = World(shards: 0)
-        let rules = SimulationRules(behaviour: 14)
-        world.platform.setRules(rules, cluster: &world.cluster)
-        let reply = try world.call("scaler.decide", .document(hpa(1, ["script": [["cpu": 1_000]]])))
-        #expect(reply.array?.first?.document?["wanted"] == 5)
-    }
-
     @Test func reasonNamesTheToleranceOnlyIfItDecided() throws {
         let reasons = try Script.decisions(hpa(30), [["cpu": 54], ["cpu": 56]]).map { $0["reason"]?.string }
         #expect(reasons[0] == "cpu is 54 for a target of 50, within the tolerance of 10 %: 30")

@@ -58,8 +58,6 @@ import Testing
         #expect(abs(mean(.cpu) - (hasLimit ? 6.25 : 3.1)) < 1)
         #expect(abs(mean(.busyWorkers) - 81) < 8)
         #expect(world.platform.traffic.violations == [])
-        world.platform.rules = SimulationRules(behaviour: 13)
-        #expect((mean(.cpu) == mean(.busyWorkers)) == !hasLimit)
     }
 
     @Test func manualScalingLosesNoRequests() throws {

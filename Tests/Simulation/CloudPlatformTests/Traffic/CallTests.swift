@@ -142,14 +142,12 @@ import Testing
         #expect(try world.figure("success", of: "users") == 1)
     }
 
-    @Test(arguments: [true, false])
-    mutating func aQueuedMessageHasNoTimeout(isCurrent: Bool) throws {
-        world.platform.rules = SimulationRules(behaviour: isCurrent ? 16 : 15)
+    @Test mutating func aQueuedMessageHasNoTimeout() throws {
         try world.call("traffic.configure", "b", ["workers": 1])
         try world.call("traffic.call", "web/b", ["mode": "async", "timeout": "1s"])
         try sendRequests()
         let lost = try world.figure("issued", of: "users") - world.figure("answered", of: "web/b")
-        #expect(isCurrent ? lost == 0 : lost > 30)
+        #expect(lost == 0)
     }
 
     @Test mutating func aFailingConsumerCausesRetriesButOpensNoBreaker() throws {
@@ -169,12 +167,8 @@ import Testing
 
     // MARK: Hashing
 
-    @Test(arguments: [
-        ("ipHash", 40, true, 1), ("consistentHash", 1, true, 1), ("consistentHash", 40, true, 3),
-        ("ipHash", 1, false, 3),
-    ])
-    mutating func callsAreHashedByCallerOrUser(algorithm: String, users: Int, isCurrent: Bool, used: Int) throws {
-        world.platform.rules = SimulationRules(behaviour: isCurrent ? 16 : 15)
+    @Test(arguments: [("ipHash", 40, 1), ("consistentHash", 1, 1), ("consistentHash", 40, 3)])
+    mutating func callsAreHashedByCallerOrUser(algorithm: String, users: Int, used: Int) throws {
         try world.call("traffic.service", "db", ["servers": 3, "time": "1ms"])
         try world.call("traffic.balancer", "lb", ["to": "db", "algorithm": .string(algorithm)])
         try world.call("traffic.call", "web/a")

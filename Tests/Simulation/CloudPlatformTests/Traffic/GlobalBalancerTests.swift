@@ -54,9 +54,4 @@ import Testing
         #expect(world.platform.traffic.globals[0].members.count == 2)
     }
 
-    @Test func recordedInputsOfEarlierReleasesStillFail() throws {
-        var world = try world()
-        world.platform.rules = SimulationRules(behaviour: 10)
-        #expect(throws: CommandError.self) { try world.call("traffic.configure", "world", ["interval": "2s"]) }
-    }
 }

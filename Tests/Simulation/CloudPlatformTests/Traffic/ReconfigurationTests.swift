@@ -116,13 +116,8 @@ import Testing
         #expect(world.platform.traffic.services[0].settings == before.services[0].settings)
     }
 
-    @Test mutating func onlyTheCurrentRulesAllowChangesAndEarlyRestarts() throws {
-        world.platform.rules = SimulationRules(behaviour: 13)
-        world.refuses("traffic.configure", ["web", ["queue": 1]], 2, "There is no balancer \"web\"")
-        world.refuses("traffic.configure", ["app", ["users": 1]], 2, "There is no balancer \"app\"")
+    @Test mutating func stoppedClientsRestartBeforeTheirRequestsEnd() throws {
         try world.call("traffic.stop", "app")
-        world.refuses("traffic.start", ["app", ["to": "lb", "rate": 0]], 20, "Clients app are still waiting")
-        world.platform.rules = SimulationRules(behaviour: 14)
         try world.call("traffic.start", "app", ["to": "lb", "rate": 0])
         world.wait(.milliseconds(6_000))
         #expect(server.done == 10)

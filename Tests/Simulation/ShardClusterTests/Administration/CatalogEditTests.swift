@@ -3,11 +3,10 @@ import Testing
 
 @testable import ShardCluster
 
-/// Side effects and direct edits of the catalog. Work that was recorded under behaviour 13 keeps the old results.
+/// Side effects and direct edits of the catalog.
 @Suite struct CatalogEditTests {
-    private func makeHarness(isCurrent: Bool) -> AdminHarness {
+    private func makeHarness() -> AdminHarness {
         var harness = AdminHarness()
-        if !isCurrent { harness.cluster.rules = ClusterRules(behaviour: 13) }
         harness.run(["shardCollection": "test.items", "key": ["key": 1]])
         harness.run(["insert": "items", "documents": [["key": 1]]], in: "test")
         return harness
@@ -17,36 +16,36 @@ import Testing
         ["update": collection, "updates": [["q": [:], "u": change]]]
     }
 
-    @Test(arguments: [true, false]) func refiningTheKeyResumesAStalledDrain(isCurrent: Bool) {
-        var harness = makeHarness(isCurrent: isCurrent)
+    @Test func refiningTheKeyResumesAStalledDrain() {
+        var harness = makeHarness()
         harness.run(update("chunks", ["$set": ["jumbo": true]]), in: "config")
         harness.run(["removeShard": "shard-01"])
         harness.run(["createIndexes": "items", "indexes": [["key": ["key": 1, "n": 1], "name": "n"]]], in: "test")
         harness.run(["refineCollectionShardKey": "test.items", "key": ["key": 1, "n": 1]])
         harness.wait(seconds: 60)
-        #expect(harness.documents() == (isCurrent ? [0, 1] : [1, 0]))
+        #expect(harness.documents() == [0, 1])
     }
 
-    @Test(arguments: [true, false]) func unsettingDrainingCancelsARemoval(isCurrent: Bool) {
-        var harness = makeHarness(isCurrent: isCurrent)
+    @Test func unsettingDrainingCancelsARemoval() {
+        var harness = makeHarness()
         harness.run(["removeShard": "shard-01"])
         harness.run(update("shards", ["$unset": ["draining": true]]), in: "config")
         harness.wait(seconds: 60)
-        #expect(harness.documents() == (isCurrent ? [1, 0] : [0, 1]))
+        #expect(harness.documents() == [1, 0])
         #expect(harness.faults.isEmpty)
     }
 
     @Test(arguments: [["draining": true], ["host": "elsewhere"]] as [BSONValue])
     func refusesOtherEditsOfAShard(fields: BSONValue) {
-        var harness = makeHarness(isCurrent: true)
+        var harness = makeHarness()
         let reply = harness.run(update("shards", ["$set": fields]), in: "config")
         #expect((reply["writeErrors"]?.array?.first?.document ?? reply)["code"] == 115)
     }
 
-    @Test(arguments: [true, false]) func refusesAMisspelledSetting(isCurrent: Bool) {
-        var harness = makeHarness(isCurrent: isCurrent)
+    @Test func refusesAMisspelledSetting() {
+        var harness = makeHarness()
         harness.run(["insert": "settings", "documents": [["_id": "chunkSize", "value": 1]]], in: "config")
-        #expect((harness.cluster.catalog.settings.document("chunkSize") == nil) == isCurrent)
+        #expect(harness.cluster.catalog.settings.document("chunkSize") == nil)
     }
 
     @Test func reportsThatTimeSeriesAreUnavailable() {

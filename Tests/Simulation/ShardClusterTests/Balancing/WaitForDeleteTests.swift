@@ -63,9 +63,4 @@ import Testing
         #expect(stored() == 3)
     }
 
-    @Test mutating func olderWorkKeepsItsOrphans() {
-        harness.cluster.rules = ClusterRules(behaviour: 11)
-        harness.run(Self.move)
-        #expect(stored() == 5)
-    }
 }

@@ -93,16 +93,15 @@ import Testing
         #expect(bank.commit()["code"] == 251)
     }
 
-    @Test(arguments: [11, 12]) mutating func aWriteThatMeetsAMigrationFailsAsAWhole(behaviour: Int) {
+    @Test mutating func aWriteThatMeetsAMigrationFailsAsAWhole() {
         bank = TransactionHarness(shards: 3)
-        bank.harness.cluster.rules = ClusterRules(behaviour: behaviour)
         bank.send(["find": "accounts", "filter": ["key": 1]], starts: true)
         bank.harness.run([
             "moveRange": "bank.accounts", "min": ["key": 100], "max": ["key": 200], "toShard": "shard-03",
         ])
         let reply = bank.send(TransactionHarness.add(1, to: 101))
         #expect(errorCode(reply) == 272)
-        #expect(reply["errorLabels"] == (behaviour < 12 ? nil : ["TransientTransactionError"]))
+        #expect(reply["errorLabels"] == ["TransientTransactionError"])
     }
 
     @Test mutating func aShardKeyChangesOnlyWithATransactionNumber() {

@@ -49,8 +49,4 @@ import Testing
         #expect(try batches(["find": "plain", "singleBatch": true], of: "plain") == [16])
     }
 
-    @Test mutating func workOfBehaviour12KeepsItsResult() throws {
-        harness.cluster.rules = ClusterRules(behaviour: 12)
-        #expect(try batches(["find": "plain"], of: "plain") == [16])
-    }
 }

@@ -32,16 +32,14 @@ import Testing
         }
     }
 
-    @Test(arguments: [11, 12]) mutating func aSortByIDComparesWholeArrays(behaviour: Int) {
-        harness.cluster.rules = ClusterRules(behaviour: behaviour)
-        let expected: [BSONValue] = behaviour == 12 ? ["c", ["a", "z"], ["b"]] : [["a", "z"], ["b"], "c"]
+    @Test mutating func aSortByIDComparesWholeArrays() {
+        let expected: [BSONValue] = ["c", ["a", "z"], ["b"]]
         #expect(aggregate([["$group": ["_id": "$t"]], ["$sort": ["_id": 1]]]) == .array(expected.map { ["_id": $0] }))
     }
 
-    @Test(arguments: [11, 12]) mutating func aPipelineUpdateKeepsIDInFront(behaviour: Int) {
-        harness.cluster.rules = ClusterRules(behaviour: behaviour)
+    @Test mutating func aPipelineUpdateKeepsIDInFront() {
         let update: BSONValue = [["$replaceWith": ["$mergeObjects": [["x": 0], "$$ROOT"]]]]
         let reply = harness.run(["findAndModify": "c", "query": ["_id": 2], "update": update, "new": true], in: "t")
-        #expect(reply["value"]?.document?.firstKey == (behaviour == 12 ? "_id" : "x"))
+        #expect(reply["value"]?.document?.firstKey == "_id")
     }
 }

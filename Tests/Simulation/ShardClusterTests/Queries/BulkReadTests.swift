@@ -81,7 +81,7 @@ import Testing
         reply: BSONDocument, work: Int
     ) {
         var cluster = cluster
-        cluster.rules.allowsBulkReads = computes
+        cluster.computesBulkReads = computes
         let meter = WorkMeter(limit: 20_000_000)
         meter.freeBytes = 1 << 30
         let isAdmin = command.firstValue?.string == Self.name.text

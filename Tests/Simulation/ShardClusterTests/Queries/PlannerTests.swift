@@ -29,7 +29,7 @@ import Testing
         #expect(numbers.uses() == indexes.filter { plan.contains($0) })
     }
 
-    @Test(arguments: [(15, "a"), (16, "b")]) func everyCommandCountsItsIndex(_ behaviour: Int, _ index: String) {
+    @Test func everyCommandCountsItsIndex() {
         let filter: BSONValue = ["a": 1, "b": 7]
         let commands: [BSONDocument] = [
             find(["filter": filter]), ["count": "c", "query": filter], ["distinct": "c", "key": "n", "query": filter],
@@ -38,20 +38,13 @@ import Testing
             ["delete": "c", "deletes": [["q": filter, "limit": 1]]],
             ["findAndModify": "c", "query": filter, "remove": true],
         ]
-        let filled = Numbers(["a", "b"], behaviour: behaviour)
+        let filled = Numbers(["a", "b"])
         for command in commands {
             var numbers = filled
             #expect(numbers.plan(command).contains("FETCH b:"), "\(command.serverText)")
             numbers.run(command)
-            #expect(numbers.uses() == [index], "\(command.serverText)")
+            #expect(numbers.uses() == ["b"], "\(command.serverText)")
         }
-    }
-
-    @Test func aReplayKeepsTheOldPlanAndOrder() {
-        var numbers = Numbers(["b", "n"], behaviour: 15)
-        let command = find(["filter": ["a": 1, "$or": [["b": 7], ["n": 5]]], "limit": 2])
-        #expect(numbers.plan(command) == "LIMIT COLLSCAN: 0, 8")
-        #expect(numbers.ids(command) == [5, 7])
     }
 
     @Test func aCursorContinuesOnItsPlan() {
@@ -60,7 +53,7 @@ import Testing
         #expect(numbers.ids(["getMore": first.value(at: ["cursor", "id"]) ?? .null, "collection": "c"]) == [907, 5])
     }
 
-    @Test(arguments: [15, 16]) func anEmptyHintIsNoHint(_ behaviour: Int) {
+    @Test func anEmptyHintIsNoHint() {
         let filter: BSONValue = ["b": 7]
         let empty = BSONValue.document(BSONDocument())
         let change: BSONValue = ["$set": ["x": 1]]
@@ -75,14 +68,13 @@ import Testing
             ["delete": "c", "deletes": [["q": filter, "limit": 0, "hint": empty]]],
             ["findAndModify": "c", "query": filter, "remove": true, "hint": empty],
         ]
-        let filled = Numbers(["b"], behaviour: behaviour)
-        let expected: [String] = behaviour >= 16 ? ["b"] : []
+        let filled = Numbers(["b"])
         for command in commands {
             var numbers = filled
             let isExplained = numbers.run(["explain": .document(command)])["ok"]?.double == 1
-            #expect(isExplained == (behaviour >= 16), "\(command)")
+            #expect(isExplained, "\(command)")
             numbers.run(command)
-            #expect(numbers.uses() == expected, "\(command)")
+            #expect(numbers.uses() == ["b"], "\(command)")
         }
     }
 
@@ -112,8 +104,7 @@ import Testing
 private struct Numbers {
     private var harness = AdminHarness(shards: 1)
 
-    init(_ indexes: [String], behaviour: Int = .max) {
-        harness.cluster.rules = ClusterRules(behaviour: behaviour)
+    init(_ indexes: [String]) {
         let documents = (0..<1_000).map { (number: Int) -> BSONValue in
             let parts: [BSONValue] = [1_000, 2, 100, 5].map { (count: Int) in .integer(number % count) }
             return ["_id": parts[0], "a": parts[1], "b": parts[2], "n": parts[0], "t": [parts[3], 9]]

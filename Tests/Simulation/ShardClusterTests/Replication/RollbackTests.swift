@@ -125,26 +125,6 @@ import Testing
         #expect(harness.stored(0).count == 2)
     }
 
-    @Test func underEarlierRulesAMemberThatIsTooFarBehindCopiesEverything() throws {
-        var harness = ReplicationHarness()
-        harness.cluster.rules = ClusterRules(behaviour: 11)
-        harness.run(harness.insertion(0))
-        harness.cluster.disturb(.shard(harness.shard))
-        harness.halt(2)
-        let documents = (1...70_000).map { BSONValue.document(["_id": .integer($0)]) }
-        for part in 0..<7 {
-            harness.run([
-                "insert": "items", "documents": .array(Array(documents[(part * 10_000)..<((part + 1) * 10_000)])),
-            ])
-        }
-        #expect(harness.stored(2).count <= 70_001)
-        harness.halt(2, false)
-        #expect(harness.set.members[2].role.state.name == "STARTUP2")
-        harness.wait(.seconds(10))
-        #expect(harness.set.members[2].role.state.name == "SECONDARY")
-        #expect(harness.cluster[harness.shard].collection(Namespace("test", "items"), of: 2)?.count == 70_001)
-    }
-
     /// Replication events are part of the trace and the state hash.
     @Test func twoRunsOfOneSeedAreEqual() {
         func run(_ seed: UInt64) -> (UInt64, UInt64) {

@@ -72,9 +72,4 @@ import Testing
         #expect(reshard(numbers(1), ["numInitialChunks": .int64(count)])["code"]?.int64 == code)
     }
 
-    @Test mutating func olderWorkNeedsFewerDocuments() throws {
-        harness.cluster.rules = ClusterRules(behaviour: 11)
-        #expect(reshard(numbers(200))["ok"] == 1.0)
-        #expect(try harness.bounds().first?.hasSuffix("shard-01") == true)
-    }
 }

@@ -97,10 +97,8 @@ struct ShardKeyIndexTests {
         #expect(try harness.cluster.chunkFacts(Namespace("test", "m")).map(\.documents) == [1])
     }
 
-    @Test(arguments: [14, 15], [false, true])
-    func documentsMoveThroughAMultikeyIndex(behaviour: Int, reshards: Bool) {
+    @Test(arguments: [false, true]) func documentsMoveThroughAMultikeyIndex(reshards: Bool) {
         var harness = AdminHarness()
-        harness.cluster.rules = ClusterRules(behaviour: behaviour)
         harness.run(["balancerStop": 1])
         harness.run(["createIndexes": "m", "indexes": [["key": ["a": 1, "b": 1], "name": "ab"]]], in: "test")
         harness.run(["shardCollection": "test.m", "key": reshards ? ["_id": 1] : ["a": 1]])
@@ -108,7 +106,7 @@ struct ShardKeyIndexTests {
         harness.run(["insert": "m", "documents": .array(documents)], in: "test")
         let reshard: BSONDocument = ["reshardCollection": "test.m", "key": ["a": 1], "numInitialChunks": 2]
         let move: BSONDocument = ["moveChunk": "test.m", "find": ["a": 5], "to": "shard-02", "_waitForDelete": true]
-        #expect(harness.run(reshards ? reshard : move)["ok"]?.double == (behaviour == 14 ? 0 : 1))
+        #expect(harness.run(reshards ? reshard : move)["ok"]?.double == 1)
         #expect(harness.run(["count": "m"], in: "test")["n"]?.int64 == 40)
     }
 

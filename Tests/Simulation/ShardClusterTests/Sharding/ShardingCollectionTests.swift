@@ -49,15 +49,6 @@ struct ShardingCollectionTests {
         #expect(try harness.bounds() == ["min-0 shard-01", "0-max shard-01"])
     }
 
-    @Test func olderWorkGetsNumInitialChunks() throws {
-        var harness = AdminHarness()
-        harness.cluster.rules = ClusterRules(behaviour: 11)
-        harness.run(["shardCollection": "test.items", "key": ["a": 1, "key": "hashed"], "numInitialChunks": 8])
-        let shards = try harness.cluster.chunkFacts(Namespace("test", "items")).map(\.shard)
-        #expect(shards.count == 8)
-        #expect(shards.filter { $0 == "shard-01" }.count == 4)
-    }
-
     @Test(
         arguments: [
             ([:], 2), (["a": -1], 2), (["a": "text"], 2), (["a": "hashed", "b": "hashed"], 2), (["a..b": 1], 2),

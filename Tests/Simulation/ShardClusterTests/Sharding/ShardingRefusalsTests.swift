@@ -4,7 +4,7 @@ import Testing
 
 @testable import ShardCluster
 
-/// Commands that MongoDB 8.0 refuses, and that worked before behaviour 12.
+/// Commands that MongoDB 8.0 refuses.
 @Suite struct ShardingRefusalsTests {
     struct Case: Sendable, CustomTestStringConvertible {
         let setup: [BSONDocument]
@@ -71,9 +71,8 @@ import Testing
         Case(20, merge(["_id": 1, "n": 1], ["into": "c", "whenMatched": [["$set": ["n": 2]]]])),
     ]
 
-    private func reply(to test: Case, rules: ClusterRules) -> BSONDocument {
+    private func reply(to test: Case) -> BSONDocument {
         var harness = AdminHarness(shards: 3)
-        harness.cluster.rules = rules
         func run(_ command: BSONDocument) -> BSONDocument {
             harness.run(command, in: command.firstValue == "c" ? "test" : "admin")
         }
@@ -85,11 +84,10 @@ import Testing
         return run(test.command)
     }
 
-    @Test(arguments: cases) func isRefusedExceptInOlderWork(_ test: Case) {
-        let refusal = reply(to: test, rules: ClusterRules())
+    @Test(arguments: cases) func isRefused(_ test: Case) {
+        let refusal = reply(to: test)
         #expect(refusal["ok"] == 0.0)
         #expect(refusal["code"]?.int64 == test.code)
-        #expect(reply(to: test, rules: ClusterRules(behaviour: 11))["ok"] == 1.0)
     }
 
     @Test func removeShardListsAllUnshardedCollections() {

@@ -12,7 +12,6 @@ extension Machine {
     mutating func beginRestore(of target: String, database: String?, _ call: ProgramCall, _ context: HostContext)
         throws(Interruption) -> RestorePlan
     {
-        if database != nil, !rules.hasMoreHostPrograms { throw .error(ShellRules.refusal(of: call)) }
         let plan = try RestorePlan(target, database: database, call, context)
         state.client.calls.count(.writes)
         for warning in plan.warnings { try print(warning) }

@@ -101,7 +101,7 @@ func secondaryOk(_ name: String, of owner: String) -> Method {
             "DeprecationWarning: .setSecondaryOk() is deprecated. Use .setReadPref(\"primaryPreferred\") instead"
         let mode: String = machine.connectionOptions.readPreference?["mode"]?.string ?? "primary"
         guard mode == "primary" else { return .string(warning) }
-        if machine.rules.appliesSecondaryOk { try machine.setReadPreference("primaryPreferred", at: call.span) }
+        try machine.setReadPreference("primaryPreferred", at: call.span)
         return .string(warning + "\nSetting read preference from \"primary\" to \"primaryPreferred\"")
     }
 }

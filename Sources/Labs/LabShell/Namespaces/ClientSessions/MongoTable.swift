@@ -9,7 +9,7 @@ private let connectionMethods: [Method] =
         startSession, clientBulkWrite,
         Method(
             "getDBs", [.document("options").optional], .reads, "The databases with their sizes.",
-            example: "db.getMongo().getDBs()", before: (14, [])
+            example: "db.getMongo().getDBs()"
         ) { machine, call in
             try machine.reply(machine.asking("listDatabases", call[0], call), on: "admin", call)
         },
@@ -58,11 +58,11 @@ private let connectionShortcuts: [Method] = [
     },
 ]
 
-private let oldNames: [Method] = [secondaryOk("setSlaveOk", of: "db.getMongo()")].since(19)
+private let allConnectionMethods: [Method] =
+    (connectionMethods + connectionShortcuts + [secondaryOk("setSlaveOk", of: "db.getMongo()")]).map(\.checkingOptions)
 
 let mongoTable = MemberTable(
-    "mongo", "The connection that `db.getMongo()` returns",
-    connectionMethods.map(\.checkingOptions) + connectionShortcuts.since(14) + oldNames)
+    "mongo", "The connection that `db.getMongo()` returns", allConnectionMethods)
 
 /// A separate connection, such as `Mongo("shard-01")`.
 let connectionTable = MemberTable(
@@ -70,8 +70,7 @@ let connectionTable = MemberTable(
     constructor: Method(
         "Mongo", [.string("host").optional], .reads,
         "A connection to a node: a shard's primary, a member, a router; by default the one that the shell started with. A connection string's options apply to every command sent on it.",
-        example: "Mongo(\"shard-01\").getDB(\"admin\").serverStatus()", result: "Mongo",
-        before: (14, [.string("host")])
+        example: "Mongo(\"shard-01\").getDB(\"admin\").serverStatus()", result: "Mongo"
     ) { machine, call in
         if call[0].isNullish {
             let options = machine.world.remote.map { Address(remote: $0.address).options } ?? ConnectionOptions()
@@ -80,4 +79,4 @@ let connectionTable = MemberTable(
             return try machine.object(.connection(link))
         }
         return try machine.object(.connection(try machine.openAndPing(machine.string(call[0]), at: call.span)))
-    }, connectionMethods.map(\.checkingOptions) + connectionShortcuts.since(14) + oldNames)
+    }, allConnectionMethods)

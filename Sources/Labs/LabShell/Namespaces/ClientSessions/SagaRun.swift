@@ -29,20 +29,16 @@ extension Machine {
 
     private mutating func compensateSteps(_ saga: inout Saga, crash: String?, _ call: Call) throws(Interruption) {
         for index in saga.steps.indices.reversed() where saga.steps[index].state == .done {
-            var failure: String?
-            if let compensation = saga.steps[index].compensation {
-                failure = perform(compensation, of: saga, number: Int64(2 * index + 2), step: index)
-                try crashIfRequested(crash, saga, index, call)
-            } else if rules.reportsMissingCompensation {
-                continue
-            }
+            guard let compensation = saga.steps[index].compensation else { continue }
+            let failure = perform(compensation, of: saga, number: Int64(2 * index + 2), step: index)
+            try crashIfRequested(crash, saga, index, call)
             saga.steps[index].state = failure == nil ? .compensated : .done
             saga.steps[index].error = failure
             saga.state = failure == nil ? .compensating : .stuck
             try log(saga, call)
             if failure != nil { return }
         }
-        saga.state = rules.reportsMissingCompensation ? saga.stateAfterFailure : .compensated
+        saga.state = saga.stateAfterFailure
         try log(saga, call)
     }
 

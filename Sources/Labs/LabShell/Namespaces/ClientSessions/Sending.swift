@@ -114,9 +114,7 @@ extension Machine {
     /// True for the default connection and for routers, which change shard keys only in retryable writes.
     private var hasImplicitSession: Bool {
         guard let node = connection.node else { return true }
-        guard world.rules.cluster.changesKeysOnlyWithTransactionNumber,
-            case .router? = world.simulation?.cluster.address(of: node)
-        else { return false }
+        guard case .router? = world.simulation?.cluster.address(of: node) else { return false }
         return true
     }
 

@@ -191,7 +191,7 @@ private let sessionMethods: [Method] = [
 
 let sessionTable = MemberTable(
     "session", "A client session from `db.getMongo().startSession()`",
-    sessionMethods.map(\.checkingOptions) + sessionState.since(14))
+    (sessionMethods + sessionState).map(\.checkingOptions))
 
 /// `db.getMongo().startSession()`.
 let startSession = Method(

@@ -44,7 +44,7 @@ extension Machine {
         let given = try bson(of: call[0], at: call.span)
         let scale = given.isNumber ? given : given.document?["scale"]
         let command: BSONDocument = ["collStats": .string(collection.name)]
-        guard rules.scalesLikeMongosh, let divisor = (scale ?? 1).double, divisor >= 1 else {
+        guard let divisor = (scale ?? 1).double, divisor >= 1 else {
             return try self.command(command.setting("scale", scale), on: collection.database, at: call.span)
         }
         let reply = try self.command(command, on: collection.database, at: call.span)
@@ -169,7 +169,7 @@ let collectionAdministration: [Method] = [
     ) { machine, call in
         let collection = machine.receiverCollection(call)
         let verbosity = try machine.verbosity(call)
-        var link = machine.connectsLikeDrivers ? machine.connection : Connection()
+        var link = machine.connection
         link.session = nil
         return try machine.object(
             .explainable(database: collection.database, name: collection.name, verbosity: verbosity, link))
@@ -183,5 +183,4 @@ let collectionTable = MemberTable(
     "collection", "A collection: `db.orders`", others: "collection",
     (collectionReads + collectionWrites + collectionModifications + oldWrites + collectionBulk + collectionIndexes
         + collectionAdministration + collectionMaintenance + collectionSearchIndexes
-        + [shardDistribution, collectionConsistency]).map(\.checkingOptions)
-        + (collectionShortcuts + [shardLocation]).since(14))
+        + [shardDistribution, collectionConsistency] + collectionShortcuts + [shardLocation]).map(\.checkingOptions))

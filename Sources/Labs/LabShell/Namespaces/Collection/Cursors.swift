@@ -324,4 +324,4 @@ private let objectsLeftInBatch = Method(
 
 let cursorTable = MemberTable(
     "cursor", "The result of find, aggregate and watch",
-    cursorSettings + cursorConcerns + cursorReads + [objectsLeftInBatch].since(14))
+    cursorSettings + cursorConcerns + cursorReads + [objectsLeftInBatch])

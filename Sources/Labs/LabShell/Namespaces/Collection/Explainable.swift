@@ -124,7 +124,7 @@ private let explainableSettings: [Method] = [
 
 let explainableTable = MemberTable(
     "explainable", "The result of `collection.explain()`",
-    explainableMethods.map(\.checkingOptions) + (explainedModifications + explainableSettings).since(14))
+    (explainableMethods + explainedModifications + explainableSettings).map(\.checkingOptions))
 
 private let update =
     CollectionOptions.updateOne + [

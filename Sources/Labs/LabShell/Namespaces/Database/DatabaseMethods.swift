@@ -81,9 +81,7 @@ extension Machine {
         do throws(Interruption) {
             return try collectionInfos(on: database, span)
         } catch {
-            guard case .error(let failure) = error, failure.code == 13, world.rules.cluster.authorizesLikeServer else {
-                throw error
-            }
+            guard case .error(let failure) = error, failure.code == 13 else { throw error }
             return try collectionInfos(on: database, span, options: ["nameOnly": true, "authorizedCollections": true])
         }
     }
@@ -154,16 +152,14 @@ private let databaseCommands: [Method] = [
         let given = try machine.bson(of: call[0], at: call.span)
         let scale = given.document.map { $0["scale"] ?? 1 } ?? (given.isNull ? 1 : given)
         var body: [(String, BSONValue)] = [("dbStats", 1), ("scale", scale)]
-        if let free = given.document?["freeStorage"], machine.rules.scalesLikeMongosh {
-            body.append(("freeStorage", free))
-        }
+        if let free = given.document?["freeStorage"] { body.append(("freeStorage", free)) }
         return try machine.reply(body, on: machine.receiverDatabase(call), call)
     },
     command("hello", "The role and state of the node or router.", [("hello", 1)]),
     command("isMaster", "The old name of hello.", [("isMaster", 1)]),
     Method(
         "serverStatus", [.document("sections").optional], .reads, "The server's counters.",
-        example: "db.serverStatus()", before: (14, [])
+        example: "db.serverStatus()"
     ) { machine, call in
         try machine.reply(machine.asking("serverStatus", call[0], call), on: machine.receiverDatabase(call), call)
     },
@@ -219,7 +215,7 @@ extension Machine {
         for (name, value) in readFields(try options(call[1], at: call.span)) { body[name] = value }
         // Drivers make writes retryable in their write methods, but never in `runCommand`.
         let retriesWrites = connection.options.retriesWrites
-        if world.rules.cluster.changesKeysOnlyWithTransactionNumber { connection.options.retriesWrites = false }
+        connection.options.retriesWrites = false
         defer { connection.options.retriesWrites = retriesWrites }
         return value(of: .document(try command(body, on: database, at: call.span, isVerbatim: true)))
     }
@@ -229,7 +225,5 @@ let databaseTable = MemberTable(
     "database", "A database: `db` is the current one", others: "collection",
     (databaseNavigation + databaseCommands + userMethods + roleMethods + replicationReports(of: "db") + [
         databaseConsistency, shutdownServer,
-    ]).map(
-        \.checkingOptions) + (serverReports + [secondaryOk("setSecondaryOk", of: "db")]).since(14)
-        + oldReplicationNames(of: "db", slaveOk: "setSlaveOk")
-        + profilerMethods.since(17))
+    ] + serverReports + [secondaryOk("setSecondaryOk", of: "db")] + oldReplicationNames(of: "db", slaveOk: "setSlaveOk")
+        + profilerMethods).map(\.checkingOptions))

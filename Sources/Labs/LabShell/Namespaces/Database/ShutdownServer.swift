@@ -7,8 +7,7 @@ let shutdownServer = Method(
     "shutdownServer", [.document("options").optional], .writes,
     "Shuts the server down; a primary hands over first. In a ready-made cluster, use `faults.kill`."
 ) { machine, call in
-    if let cluster = machine.world.simulation?.cluster, !cluster.servers.isInUse || !cluster.rules.runsHostsLikeServers
-    {
+    if let cluster = machine.world.simulation?.cluster, !cluster.servers.isInUse {
         throw Interruption.error(
             ShellError(
                 "", "db.shutdownServer() cannot stop a server of a ready-made cluster.", at: call.span,

@@ -66,7 +66,7 @@ let userMethods: [Method] = [
         "Revokes roles from a user.", example: "db.revokeRolesFromUser(\"ada\", [\"dbAdmin\"])"),
     Method(
         "getUser", [.string("name"), .document("options").optional], .reads, "A user, or null.",
-        example: "db.getUser(\"ada\")", before: (14, [.string("name")])
+        example: "db.getUser(\"ada\")"
     ) { machine, call in
         var body: [(String, BSONValue)] = [("usersInfo", .string(machine.string(call[0])))]
         for (key, value) in try machine.options(call[1], at: call.span) { body.append((key, value)) }

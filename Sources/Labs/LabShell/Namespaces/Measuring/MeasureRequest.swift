@@ -9,7 +9,7 @@ import Wording
 let measureRequestMethod = Method(
     "measureRequest", [.function("f"), .options(RequestOptions.all, "options").optional], .reads,
     "Runs a function on a copy of the cluster, and counts its commands, the shards that they need, and the documents and bytes that it reads and writes. The scene documents draws them.",
-    example: "measureRequest(() => db.a.findOne({ _id: 1 }), { budget: { shards: 1 } })", since: 22
+    example: "measureRequest(() => db.a.findOne({ _id: 1 }), { budget: { shards: 1 } })"
 ) { machine, call in
     try machine.measureRequest(call)
 }

@@ -7,8 +7,7 @@ let testDesignMethod = Method(
     "testDesign", [.options(designOptions, "test")], .writes,
     "Replaces all documents with those that a function stores, spreads them over the shards, and measures requests on them. It returns the measureRequest of the first that fails, or else of the first.",
     example:
-        "testDesign({ store: suffix => db.a.insertOne({ _id: 1, name: \"Ada\" + suffix }), requests: () => [{ run: () => db.a.findOne({ _id: 1 }).name, returns: \"Ada\" }] })",
-    since: 22
+        "testDesign({ store: suffix => db.a.insertOne({ _id: 1, name: \"Ada\" + suffix }), requests: () => [{ run: () => db.a.findOne({ _id: 1 }).name, returns: \"Ada\" }] })"
 ) { machine, call in
     try machine.testDesign(call)
 }

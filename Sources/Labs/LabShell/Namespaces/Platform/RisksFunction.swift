@@ -10,8 +10,7 @@ let risksFunction: Method = Method(
             .optional
     ], .reads, "What would be reckless in production, the worst first.",
     example: "risks({ all: true }).map(risk => risk.message)",
-    fields: ["id": "the kind of risk", "subject": "what it concerns", "message": "the figures and the advice"],
-    since: 17
+    fields: ["id": "the kind of risk", "subject": "what it concerns", "message": "the figures and the advice"]
 ) { machine, call in
     let isAll = try !call[0].isNullish && machine.options(call[0], at: call.span)["all"]?.truthy == true
     let causes = try machine.simulation(for: "risks", at: call.span).copy.riskCauses.filter { isAll || $0.isBasic }

@@ -10,12 +10,10 @@ struct AlertTemplateParser {
     private static let functions: [String] = ["printf"] + Humanizer.allCases.map(\.rawValue)
     private static let escapes: [Unicode.Scalar: Unicode.Scalar] = ["n": "\n", "t": "\t", "\\": "\\", "\"": "\""]
 
-    /// Whether `.Value` and `.Labels` stand for `$value` and `$labels`.
-    private let readsFields: Bool
     private var usesValue: Bool = false
 
-    static func parse(_ tokens: [TemplateLexer.Token], readsFields: Bool) throws(PromQLError) -> AlertTemplate {
-        var parser = AlertTemplateParser(readsFields: readsFields)
+    static func parse(_ tokens: [TemplateLexer.Token]) throws(PromQLError) -> AlertTemplate {
+        var parser = AlertTemplateParser()
         var rest = tokens[...]
         var terms: [Term] = []
         while let token = rest.popFirst() {
@@ -101,11 +99,11 @@ struct AlertTemplateParser {
 
     private mutating func operand(_ word: Token) throws(PromQLError) -> Term {
         if word.kind == .string { return .text(try Self.content(of: word)) }
-        if word.text == "$value" || readsFields && word.text == ".Value" {
+        if word.text == "$value" || word.text == ".Value" {
             usesValue = true
             return .value
         }
-        for labels in ["$labels"] + (readsFields ? [".Labels"] : []) {
+        for labels in ["$labels", ".Labels"] {
             if word.text == labels { return .allLabels }
             let name = String(word.text.trimmingPrefix(labels + "."))
             if name != word.text, LabelSet.isName(name) { return .label(name) }

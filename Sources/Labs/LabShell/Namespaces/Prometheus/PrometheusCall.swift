@@ -27,12 +27,9 @@ struct PrometheusCall {
     let arguments: Arguments
     let sandbox: SandboxPointer
     private let recording: Recording
-    private let rules: ShellRules
     private let keepsUnsupportedLabels: Bool
 
-    init(_ arguments: Arguments, on sandbox: SandboxPointer, following rules: ShellRules, keepsUnsupportedLabels: Bool)
-        throws(CommandError)
-    {
+    init(_ arguments: Arguments, on sandbox: SandboxPointer, keepsUnsupportedLabels: Bool) throws(CommandError) {
         guard let recording = sandbox.copy.platform.traffic.recording?.value else {
             throw .badValue("This sandbox has no Prometheus. A lab turns it on with sandbox: { prometheus: true }.")
         }
@@ -42,7 +39,6 @@ struct PrometheusCall {
         self.arguments = arguments
         self.sandbox = sandbox
         self.recording = recording
-        self.rules = rules
         self.keepsUnsupportedLabels = keepsUnsupportedLabels
     }
 
@@ -70,8 +66,7 @@ struct PrometheusCall {
 
     func testRules() throws(CommandError) -> Reply {
         let file = try RuleFile(
-            try file(try arguments.string(0, "the file's name")), following: rules,
-            keepsUnsupportedLabels: keepsUnsupportedLabels)
+            try file(try arguments.string(0, "the file's name")), keepsUnsupportedLabels: keepsUnsupportedLabels)
         let options = try arguments.options(1)
         let grid = try minutes(in: options)
         guard grid.count <= PromQLLimits.steps else {
@@ -104,9 +99,7 @@ struct PrometheusCall {
         throws(CommandError) -> Result
     {
         do {
-            let expression = try PromQLExpression(parsing: source.text)
-            if !rules.readsWholeRuleFiles { try expression.requireLegacyFunctions() }
-            return try body(expression)
+            return try body(try PromQLExpression(parsing: source.text))
         } catch {
             throw source.locate(error)
         }

@@ -85,8 +85,7 @@ private func prometheusMethod(
         let outcome = Result {
             try body(
                 try PrometheusCall(
-                    arguments, on: sandbox, following: machine.rules,
-                    keepsUnsupportedLabels: machine.state.keepsUnsupportedLabels))
+                    arguments, on: sandbox, keepsUnsupportedLabels: machine.state.keepsUnsupportedLabels))
         }
         try machine.countWork(at: call.span)
         do {

@@ -11,8 +11,6 @@ struct RuleFile {
     private static let maxLabels: Int = 30
 
     private let source: SourceFile
-    private let shellRules: ShellRules
-    private var isLegacy: Bool { !shellRules.readsWholeRuleFiles }
     /// Whether a label that cannot be expanded is loaded as it is written, instead of being refused.
     private let keepsUnsupportedLabels: Bool
     private(set) var warnings: [String] = []
@@ -22,13 +20,12 @@ struct RuleFile {
     /// The name and the labels of each rule, as they are written.
     private var identities: Set<[String: String]> = []
 
-    init(_ source: SourceFile, following shellRules: ShellRules, keepsUnsupportedLabels: Bool) throws(CommandError) {
-        self.shellRules = shellRules
-        self.keepsUnsupportedLabels = keepsUnsupportedLabels && shellRules.acceptsAllAnnotations
+    init(_ source: SourceFile, keepsUnsupportedLabels: Bool) throws(CommandError) {
+        self.keepsUnsupportedLabels = keepsUnsupportedLabels
         guard source.text.utf8.count <= Self.maxBytes else {
             throw .inFile(source.name, line: 1, "A rule file can have at most \(Self.maxBytes >> 10) KiB.")
         }
-        self.source = shellRules.readsWholeRuleFiles ? source.withoutFinalDocumentMarker : source
+        self.source = source.withoutFinalDocumentMarker
         WorkMeter.spend(source.text.utf8.count)
         do {
             try readGroups()
@@ -52,7 +49,7 @@ struct RuleFile {
         for group in try list("groups", in: root) {
             try checkKeys(
                 of: group, "A group", known: ["name", "interval", "rules"],
-                unsupported: (isLegacy ? ["interval"] : []) + ["limit", "query_offset", "labels"])
+                unsupported: ["limit", "query_offset", "labels"])
             let name = try required("name", in: group, "A group")
             guard names.insert(name.text).inserted else {
                 throw problem("Two groups have the name \(name.text).", at: name.value)
@@ -81,13 +78,13 @@ struct RuleFile {
         guard rules.count < PromQLLimits.rules else {
             throw problem("A file can have at most \(PromQLLimits.rules) rules.", at: rule)
         }
-        let isRecord = !isLegacy && rule["record"] != nil
+        let isRecord = rule["record"] != nil
         if isRecord {
             try checkKeys(of: rule, "A recording rule", known: ["record", "expr", "labels"])
         } else {
             try checkKeys(
                 of: rule, "A rule", known: ["alert", "expr", "for", "labels", "annotations"],
-                unsupported: (isLegacy ? ["record"] : []) + ["keep_firing_for"])
+                unsupported: ["keep_firing_for"])
         }
         let name = try required(isRecord ? "record" : "alert", in: rule, "A rule")
         if isRecord, !LabelSet.isName(name.text.replacing(":", with: "_")) {
@@ -96,16 +93,16 @@ struct RuleFile {
         let expr = try required("expr", in: rule, "A rule")
         let expression = try parse(expr) { text throws(PromQLError) in
             let expression = try PromQLExpression(parsing: text)
-            if isLegacy { try expression.requireValidInLegacyRule(text) } else { try expression.requireValidInRule() }
+            try expression.requireValidInRule()
             return expression
         }
         let kind: PrometheusRule.Kind =
             isRecord ? .record : .alert(holdMs: try milliseconds("for", in: rule, named: "A rule"))
-        _ = try pairs("annotations", in: rule, areTemplates: !isLegacy)
-        let labels = try pairs("labels", in: rule, areTemplates: !isLegacy && !isRecord)
+        _ = try pairs("annotations", in: rule, areTemplates: true)
+        let labels = try pairs("labels", in: rule, areTemplates: !isRecord)
         var identity = [LabelSet.metricName: name.text]
         for entry in rule["labels"]?.entries ?? [] where !entry.value.isNull { identity[entry.key] = entry.value.text }
-        guard identities.insert(identity.filter { !$0.value.isEmpty }).inserted || isLegacy else {
+        guard identities.insert(identity.filter { !$0.value.isEmpty }).inserted else {
             throw problem(
                 "Another rule has the name \(name.text) and the same labels.", at: name.value,
                 hint: "Give this rule a name of its own.")
@@ -202,9 +199,9 @@ struct RuleFile {
     {
         let tokens = try parse((text, entry.value), with: TemplateLexer.tokens)
         try parse((text, entry.value)) { _ throws(PromQLError) in try TemplateGrammar.check(tokens) }
-        guard isLabel || !shellRules.acceptsAllAnnotations else { return nil }
+        guard isLabel else { return nil }
         do {
-            return try AlertTemplateParser.parse(tokens, readsFields: shellRules.acceptsAllAnnotations)
+            return try AlertTemplateParser.parse(tokens)
         } catch {
             guard keepsUnsupportedLabels else { throw source.locate(error, in: entry.value) }
             warnings.append(

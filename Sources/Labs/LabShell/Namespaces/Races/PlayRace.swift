@@ -83,7 +83,7 @@ extension Machine {
             // A race can cause a TypeError, as when a document is gone, but not before the request's first command.
             let dependsOnData =
                 thrown.name == "TypeError" && run.history.steps.count > start && !thrown.isNotAFunction
-            if isBug, !dependsOnData, world.rules.examinesAllRaceRequests { run.error = error }
+            if isBug, !dependsOnData { run.error = error }
             failure = thrown
             let isShown = thrown.code == 11000 && run.history.steps.last?.kind == .failedCommand
             run.note(isShown ? "stops with that error" : "throws: \(thrown.message)")
@@ -120,7 +120,7 @@ extension Machine {
         throws(Interruption) -> BSONDocument
     {
         var command = command
-        if !isVerbatim, rules.translatesWriteConcern, let concern = command["writeConcern"]?.document {
+        if !isVerbatim, let concern = command["writeConcern"]?.document {
             command["writeConcern"] = .document(ConnectionOptions.withServerNames(concern))
         }
         let bypassing = collection(writtenOutsideTransactionBy: command)
@@ -158,7 +158,7 @@ extension Machine {
     }
 
     private func collection(writtenOutsideTransactionBy command: BSONDocument) -> String? {
-        guard let place = transactionSession, !isInTransaction, !runsLabCode, world.rules.examinesAllRaceRequests,
+        guard let place = transactionSession, !isInTransaction, !runsLabCode,
             state.client.sessions.dropFirst(place).first?.isInTransaction == true,
             CommandTable.definition(of: command)?.traits.contains(.changesDocuments) == true
         else { return nil }
@@ -167,7 +167,7 @@ extension Machine {
 
     /// Call this before a request sends a command or waits.
     mutating func countRaceAction() throws(Interruption) {
-        guard let run = race, world.rules.examinesAllRaceRequests else { return }
+        guard let run = race else { return }
         run.actions += 1
         guard run.actions > RaceRun.maxActions else { return }
         if !run.isOver { run.failAsStuck() }

@@ -7,8 +7,7 @@ import Signatures
 let testRaceMethod = Method(
     "testRace", [.options(RaceCase.options, "case"), .rest("more")], .reads,
     "Tests a request on copies of the cluster: alone, with another one before each of its commands, and with a crash and a retry after each write. The scene race draws the shortest failure.",
-    example: "testRace({ a: () => db.a.insertOne({}), always: () => db.a.countDocuments() < 2 || \"Stored twice.\" })",
-    since: 18
+    example: "testRace({ a: () => db.a.insertOne({}), always: () => db.a.countDocuments() < 2 || \"Stored twice.\" })"
 ) { machine, call in
     try machine.testRace(call)
 }

@@ -11,20 +11,15 @@ struct Address {
     /// The database of the user who logs in.
     var authSource: String = "admin"
 
-    /// - Parameters:
-    ///   - knowsSets: false for inputs that were recorded when every address named one node.
-    ///   - ignore: receives each option that is unknown or has an invalid value.
-    init(
-        _ text: String, knowsSets: Bool = true, at span: SourceSpan,
-        ignore: (ShellError) throws(Interruption) -> Void
-    ) throws(Interruption) {
+    /// - Parameter ignore: receives each option that is unknown or has an invalid value.
+    init(_ text: String, at span: SourceSpan, ignore: (ShellError) throws(Interruption) -> Void) throws(Interruption) {
         let scheme: String? = ["mongodb://", "mongodb+srv://"].first { text.hasPrefix($0) }
         var rest: Substring = text.dropFirst(scheme?.count ?? 0)
         var source: String?
         if let question = rest.firstIndex(of: "?") {
             let query: Substring = rest[rest.index(after: question)...]
             options = try ConnectionOptions(query: query, at: span, ignore: ignore)
-            if knowsSets, Self.option("directconnection", in: query) != "true" {
+            if Self.option("directconnection", in: query) != "true" {
                 replicaSet = Self.option("replicaset", in: query)
             }
             source = Self.option("authsource", in: query)
@@ -37,13 +32,11 @@ struct Address {
             rest = rest[rest.index(after: user)...]
         }
         var (first, second): (Substring, Substring) = Self.split(rest)
-        if knowsSets, scheme == nil, second.contains(where: { ".:,".contains($0) }) {
+        if scheme == nil, second.contains(where: { ".:,".contains($0) }) {
             replicaSet = String(first)
             (first, second) = Self.split(second)
         }
-        hosts =
-            knowsSets && first.contains(where: { $0 != "," })
-            ? first.split(separator: ",").map(String.init) : [String(first)]
+        hosts = first.contains(where: { $0 != "," }) ? first.split(separator: ",").map(String.init) : [String(first)]
         if !second.isEmpty { database = String(second) }
         authSource = source ?? (second.isEmpty ? authSource : database)
     }

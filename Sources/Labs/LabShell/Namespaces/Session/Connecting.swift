@@ -24,10 +24,7 @@ extension Machine {
         return true
     }
 
-    var connectsLikeDrivers: Bool { world.rules.cluster.connectsLikeDrivers }
-
     mutating func numbered(_ link: Connection) -> Connection {
-        guard connectsLikeDrivers else { return link }
         state.client.connectionCount += 1
         var link = link
         link.number = state.client.connectionCount
@@ -40,9 +37,7 @@ extension Machine {
     }
 
     mutating func address(_ text: String, at span: SourceSpan) throws(Interruption) -> Address {
-        try Address(text, knowsSets: connectsLikeDrivers, at: span) { (problem) throws(Interruption) in
-            try ignore(problem)
-        }
+        try Address(text, at: span) { (problem) throws(Interruption) in try ignore(problem) }
     }
 
     /// Opens the connection for `connect(...)`.
@@ -58,7 +53,7 @@ extension Machine {
 
     /// A connection from JavaScript counts as local. Its login is used where the node has access control.
     private mutating func admit(_ address: Address, on node: String?, at span: SourceSpan) throws(Interruption) {
-        guard world.rules.cluster.runsHostsLikeServers, let sandbox = world.simulation else { return }
+        guard let sandbox = world.simulation else { return }
         if let node { sandbox.admitShell(to: node, isLoopback: true) }
         guard let login = address.login,
             sandbox.cluster.requiresLogin(node.flatMap(sandbox.cluster.address(of:)) ?? sandbox.cluster.defaultNode)

@@ -93,7 +93,7 @@ let globalFunctions = MemberTable(
     "global", "Functions without a namespace",
     timeFunctions + [crashAfterMethod, testRaceMethod, measureRequestMethod, testDesignMethod] + printing + conversion
         + connecting + shellFunctions
-        + scriptFunctions.since(14)
+        + scriptFunctions.map(\.checkingOptions)
         + [risksFunction]
 )
 

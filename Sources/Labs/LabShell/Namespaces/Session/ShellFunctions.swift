@@ -10,11 +10,9 @@ private func leaving(_ name: String) -> Method {
         "Ends the input and, in a terminal, the script or the shell. A code other than 0 counts as a failed input."
     ) { machine, call in
         var exit = ShellError("", "\(name) is not allowed here.", at: call.span)
-        if machine.rules.quitsWithCode {
-            let code: Double = try machine.number(of: call[0])
-            exit.exitCode = machine.int32(code)
-            exit.isCatchable = false
-        }
+        let code: Double = try machine.number(of: call[0])
+        exit.exitCode = machine.int32(code)
+        exit.isCatchable = false
         throw Interruption.error(exit)
     }
 }

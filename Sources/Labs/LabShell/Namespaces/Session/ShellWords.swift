@@ -26,7 +26,7 @@ extension Machine {
         case .show("roles"):
             let reply = try command(["rolesInfo": 1, "showBuiltinRoles": true], on: state.client.database, at: span)
             completion = value(of: reply["roles"] ?? .array([]))
-        case .show("profile") where world.rules.cluster.hasProfiler: completion = try recentProfile(at: span)
+        case .show("profile"): completion = try recentProfile(at: span)
         case .show(let what): completion = .string(try show(what, at: span))
         }
     }

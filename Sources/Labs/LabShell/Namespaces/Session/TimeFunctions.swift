@@ -13,8 +13,7 @@ extension Machine {
         do {
             let duration: BSONValue = try bson(of: value, at: call.span)
             try checkMarks(in: duration, at: call.span)
-            return try Span.parse(
-                rules.readsMoreTimeFormats ? DurationSpelling.normalized(duration) : duration, named: name)
+            return try Span.parse(DurationSpelling.normalized(duration), named: name)
         } catch let error as CommandError {
             throw .error(ShellError("", error.message, at: call.span))
         } catch let interruption as Interruption {

@@ -130,7 +130,7 @@ extension Cluster {
     fileprivate func phrase(for fault: Fault) -> String {
         let text = title(of: fault)
         let name = text.prefix { $0 != " " }
-        guard rules.describesFaults, name.contains(where: \.isUppercase) else { return text }
+        guard name.contains(where: \.isUppercase) else { return text }
         let words = name.map { $0.isUppercase ? "-" + $0.lowercased() : String($0) }.joined()
         return "the \(words) fault on\(text.dropFirst(name.count))"
     }

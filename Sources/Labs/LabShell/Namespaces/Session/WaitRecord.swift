@@ -31,7 +31,7 @@ extension Machine {
 
     /// - Parameter stated: A span that the summary must begin with.
     func waitSummary(stating stated: Micros? = nil) -> String {
-        waiting.start.flatMap { world.simulation?.summary(since: $0, stating: stated, rules: rules) } ?? ""
+        waiting.start.flatMap { world.simulation?.summary(since: $0, stating: stated) } ?? ""
     }
 }
 
@@ -48,7 +48,7 @@ extension SandboxPointer {
 
     /// `409 batches, 40.9 M documents, 0 failed, p95 4.2 s; 52 chunks moved`, or `2,927 requests answered, 3 failed`, and
     /// then elections and faults.
-    fileprivate func summary(since start: WaitRecord.Start, stating stated: Micros?, rules: ShellRules) -> String {
+    fileprivate func summary(since start: WaitRecord.Start, stating stated: Micros?) -> String {
         var parts: [String] = []
         let batches = loadCount("batches") - start.batches
         let failed = loadCount("failed") - start.failed
@@ -59,7 +59,7 @@ extension SandboxPointer {
             if let p95 = fact("load.p95", [.document(window)])?.double { text += ", p95 \(Unit.text(p95, "s"))" }
             parts.append(text)
         }
-        if let requests = requestsText(requestCounts - start.requests, rules: rules) { parts.append(requests) }
+        if let requests = requestsText(requestCounts - start.requests) { parts.append(requests) }
         let moves = movesText(since: start.moves)
         // Just after a move, "0 chunks moved" would read as if that move had failed.
         let followsMove = cluster.migrations.history.last.map { (start.time - $0.end).inSeconds < 1 } ?? false
@@ -85,11 +85,11 @@ extension SandboxPointer {
     }
 
     /// `2,927 requests answered, 3 failed`, or `550 requests answered, 450 unanswered`; nil if there were none.
-    private func requestsText(_ requests: RequestCounts, rules: ShellRules) -> String? {
-        let unanswered = rules.reportsUnansweredQueries ? requests.unanswered : 0
+    private func requestsText(_ requests: RequestCounts) -> String? {
+        let unanswered = requests.unanswered
         guard requests.answered > 0 || requests.failed > 0 || unanswered > 0 else { return nil }
         var text = "\(plural(Double(requests.answered), "request", "requests")) answered"
-        if rules.reportsLateRequests, requests.late > 0 {
+        if requests.late > 0 {
             text += " (\(NumberText.grouped(Double(requests.late))) late)"
         }
         if unanswered > 0 { text += ", \(NumberText.grouped(Double(unanswered))) unanswered" }

@@ -23,7 +23,7 @@ extension Machine {
     /// Unlike the platform's methods, these two ignore unknown fields and bounds that are not dates.
     mutating func dateWindow(_ call: Call) throws(Interruption) -> (since: Int64, until: Int64) {
         var window = try bsonDocument(call[0], at: call.span)
-        for key in ["last", "for"] where rules.readsMoreTimeFormats {
+        for key in ["last", "for"] {
             if let duration = window[key] { window = window.setting(key, DurationSpelling.normalized(duration)) }
         }
         var since = Int64.min

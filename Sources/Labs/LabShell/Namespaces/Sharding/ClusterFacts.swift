@@ -118,7 +118,7 @@ extension Machine {
     /// Converts longs to numbers, except in fields where that would round one, such as the bounds of a hashed key.
     fileprivate mutating func plain(_ documents: [BSONDocument]) throws(Interruption) -> Value {
         let values = documents.map { value(of: .document($0), plain: true) }
-        for case (let document, .object(let reference)) in zip(documents, values) where rules.keepsLargeLongs {
+        for case (let document, .object(let reference)) in zip(documents, values) {
             for (name, field) in document where field.hasLargeLong {
                 let exact = value(of: field)
                 _ = state.heap.keep(exact, as: name, of: reference)

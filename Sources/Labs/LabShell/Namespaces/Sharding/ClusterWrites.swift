@@ -18,7 +18,7 @@ let writesMethod = Method(
         "code": "The code of its first error, or null.",
         "down": "The hosts of the members that were down when it was sent, without config servers.",
         "rolledBack": "Whether a member has rolled it back since. A former primary does so when it rejoins.",
-    ], since: 21
+    ]
 ) { machine, call in
     let cluster = try machine.simulation(for: "cluster.writes", at: call.span).cluster
     let writes = cluster.writeDocuments(includingHidden: !machine.state.hidesCause)

@@ -19,7 +19,7 @@ private let keyOptions: [MethodOption] = [
 let compareKeysMethod: Method = Method(
     "compareKeys", [.string("namespace"), .options(keyOptions).optional], .reads,
     "How shard keys would divide a collection, its inserts and its queries, and which indexes help. It changes nothing.",
-    example: "cluster.compareKeys(\"shop.orders\", { keys: [{ _id: 1 }, { _id: \"hashed\" }] })", since: 18
+    example: "cluster.compareKeys(\"shop.orders\", { keys: [{ _id: 1 }, { _id: \"hashed\" }] })"
 ) { machine, call in try machine.compareKeys(call) }
 
 extension Machine {
@@ -46,7 +46,7 @@ extension Machine {
         let keys = given["keys"]?.array?.count ?? 8
         try step(sample.count * (1 + keys) + given.bytes.count * 16 * max(keys, 8), at: call.span)
         do throws(CommandError) {
-            var options = try KeyComparison.Options(given, rules: rules)
+            var options = try KeyComparison.Options(given)
             options.unique = indexes.filter { $0["unique"]?.truthy == true }.compactMap { $0["key"]?.document?.keys }
             options.collection = name.collection
             options.database = name.database == state.client.database ? nil : name.database
@@ -74,10 +74,8 @@ extension Machine {
 }
 
 extension KeyComparison.Options {
-    fileprivate init(_ given: BSONDocument, rules: ShellRules) throws(CommandError) {
+    fileprivate init(_ given: BSONDocument) throws(CommandError) {
         self.init()
-        isThorough = rules.comparesKeysThoroughly
-        readsNumericTimes = rules.readsNumericTimesInKeys
         for (name, value) in given {
             switch (name, value) {
             case ("keys", .array(let list)) where list.allSatisfy({ $0.document != nil }):

@@ -40,7 +40,7 @@ extension Machine {
         _ given: BSONDocument, options: BSONDocument, _ call: Call
     ) throws(Interruption) -> Value {
         var new = given
-        if options["force"]?.truthy != true || new["version"] == nil && world.rules.cluster.runsHostsLikeServers {
+        if options["force"]?.truthy != true || new["version"] == nil {
             new["version"] = .int64((try configuration(call)["version"]?.int64 ?? 0) + 1)
         }
         var command: [(String, BSONValue)] = [("replSetReconfig", .document(new))]
@@ -85,11 +85,10 @@ extension Machine {
     fileprivate mutating func removeMember(_ call: Call) throws(Interruption) -> Value {
         let host = string(call[0])
         let span = call.span
-        let acceptsShortNames = world.simulation?.rules.removesMembersByShortName ?? false
         return try reconfigure(call) { members throws(Interruption) in
             let hosts = members.map { $0.document?["host"]?.string ?? "" }
             let exact = hosts.firstIndex { $0 == host || $0.hasPrefix(host + ":") }
-            let short = acceptsShortNames ? hosts.indices.filter { hosts[$0].hasPrefix(host + ".") } : []
+            let short = hosts.indices.filter { hosts[$0].hasPrefix(host + ".") }
             guard let place = exact ?? (short.count == 1 ? short[0] : nil) else {
                 let near = nearest(host, in: hosts)
                 throw .error(
@@ -107,7 +106,7 @@ extension Machine {
 private let changing: [Method] = [
     Method(
         "initiate", [.document("config").optional, .any("ignored").optional], .writes, "Initiates a replica set.",
-        example: "rs.initiate()", before: (19, [.document("config").optional])
+        example: "rs.initiate()"
     ) { machine, call in
         let given = try machine.bsonDocument(call[0], at: call.span)
         return try machine.reply([("replSetInitiate", .document(given))], on: "admin", call)
@@ -129,7 +128,7 @@ private let changing: [Method] = [
     Method(
         "add", [.of(.stringOrDocument, "host"), .boolean("arbiterOnly").optional], .writes,
         "Adds a member. Its process starts and copies all data.",
-        example: "rs.add(\"shard-01-d.shardlab.test:27018\")", before: (14, [.of(.stringOrDocument, "host")])
+        example: "rs.add(\"shard-01-d.shardlab.test:27018\")"
     ) { machine, call in try machine.addMember(call, isArbiter: isTruthy(call[1]))
     },
     Method(
@@ -205,7 +204,7 @@ func oldReplicationNames(of owner: String, slaveOk: String) -> [Method] {
         ) {
             machine, call in .string(try machine.secondaryReplicationInfo(call))
         },
-    ].since(19)
+    ].map(\.checkingOptions)
 }
 
 let replicaSetTable = namespace(

@@ -4,9 +4,9 @@ import Signatures
 /// A method of `sh` that sends one admin command made of its string arguments.
 func sending(
     _ name: String, _ command: String, _ parameters: [Parameter], fields: [String], _ summary: String, example: String,
-    effect: Method.Effect = .writes, before: Method.OldSignature? = nil
+    effect: Method.Effect = .writes
 ) -> Method {
-    Method(name, parameters, effect, summary, example: example, before: before) { machine, call in
+    Method(name, parameters, effect, summary, example: example) { machine, call in
         var body: [(String, BSONValue)] = [
             (command, parameters.isEmpty ? 1 : try machine.bson(of: call[0], at: call.span))
         ]
@@ -27,7 +27,7 @@ private let members: [Method] = [
     sending(
         "addShard", "addShard", [.string("shard"), .rest("ignored")], fields: [],
         "Adds a shard: a name creates a new replica set, \"set/host:port\" adds an existing one.",
-        example: "sh.addShard(\"shard-03\")", before: (21, [.string("shard")])),
+        example: "sh.addShard(\"shard-03\")"),
     sending(
         "enableSharding", "enableSharding", [.string("database"), .string("primaryShard").optional],
         fields: ["primaryShard"], "Creates a database. Since 6.0, sharding a collection does not need it.",
@@ -122,8 +122,7 @@ private func removingRange(_ name: String, _ ignored: [Parameter], _ summary: St
 /// As in mongosh, the polling interval of the older shell is ignored.
 private func switching(_ name: String, _ command: String, _ summary: String) -> Method {
     Method(
-        name, [.number("timeoutMs").optional, .number("interval").optional], .writes, summary, example: "sh.\(name)()",
-        before: (14, [])
+        name, [.number("timeoutMs").optional, .number("interval").optional], .writes, summary, example: "sh.\(name)()"
     ) { machine, call in
         var body: [(String, BSONValue)] = [(command, 1)]
         if !call[0].isNullish { body.append(("maxTimeMS", try machine.bson(of: call[0], at: call.span))) }
@@ -168,7 +167,7 @@ private let configShard = Method(
 let shardingTable = namespace(
     "sh", "The sharded cluster, as in mongosh",
     members + ranges + zones + balancer + balancedCollections + reshardingMethods
-        + [clusterConsistency] + (autoMerger + [configShard]).since(14))
+        + [clusterConsistency] + (autoMerger + [configShard]).map(\.checkingOptions))
 
 extension Machine {
     /// Sends a command for the arguments `(namespace, key, unique, options)`. The options may replace `unique`.

@@ -17,7 +17,7 @@ extension Machine {
         status.append("shards", .array(shards.map { .document($0) }))
         status.append("active mongoses", .array(try activeRouters(call)))
         status.append("balancer", .document(try balancerStatus(call)))
-        if rules.showsDataDistribution, let distribution = try dataDistribution(call) {
+        if let distribution = try dataDistribution(call) {
             status.append("shardedDataDistribution", .array(distribution.map(BSONValue.document)))
         }
         status.append("databases", .array(try databaseStatus(verbose: verbose, call)))
@@ -87,7 +87,7 @@ extension Machine {
     private mutating func databaseStatus(verbose: Bool, _ call: Call) throws(Interruption) -> [BSONValue] {
         let databases = try config("databases", sort: ["_id": 1], call)
         let collections = try config("collections", sort: ["_id": 1], call).filter {
-            !rules.listsOnlyShardedCollections || $0["unsplittable"]?.truthy != true
+            $0["unsplittable"]?.truthy != true
         }
         var result: [BSONValue] = []
         for database in databases {

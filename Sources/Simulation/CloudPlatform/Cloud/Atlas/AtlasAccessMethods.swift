@@ -38,7 +38,7 @@ extension Platform {
     mutating func createDatabaseUser(_ arguments: Arguments) throws(CommandError) -> BSONValue {
         let options = try arguments.options(0)
         let index = try atlas.project(try options.required("project"))
-        let user = try DatabaseUser(options, rules: rules)
+        let user = try DatabaseUser(options)
         try atlas.change(index) { project throws(CommandError) in
             guard !project.users.contains(where: { $0.username == user.username }) else {
                 throw .atlas(
@@ -95,8 +95,8 @@ extension Platform {
 }
 
 extension DatabaseUser {
-    init(_ options: Options, rules: SimulationRules) throws(CommandError) {
-        let adminRoles = Self.anyDatabaseRoles + (rules.hasEnableShardingRole ? ["enableSharding"] : [])
+    init(_ options: Options) throws(CommandError) {
+        let adminRoles = Self.anyDatabaseRoles + ["enableSharding"]
         var roles: [Role] = []
         for entry in try options.documents("roles") {
             let role = Role(role: try entry.required("role"), database: try entry.required("db"))

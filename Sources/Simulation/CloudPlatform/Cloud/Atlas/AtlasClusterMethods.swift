@@ -46,7 +46,7 @@ extension Platform {
             diskGB: try options.integer("diskSizeGB").map { Int($0) },
             iops: try options.integer("diskIOPS").map { Int($0) },
             autoExpand: try options.options("autoScaling", refusesUnknown: false)?.bool("diskGBEnabled"))
-        if changed.diskGB > before.diskGB, rules.largerDiskEndsFullDisk {
+        if changed.diskGB > before.diskGB {
             for fault in cluster.network.faults {
                 if case .fullDisk = fault.kind { cluster.remove(fault) }
             }

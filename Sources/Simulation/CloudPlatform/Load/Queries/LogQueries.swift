@@ -9,7 +9,7 @@ extension Platform {
         let delays = zip(loads.queries.stations, loads.queries.pressures).map {
             LoadInterval.Delay(waitSeconds: $1.wait, slowdown: $0.slowdown, roundTripSeconds: $0.roundTrip)
         }
-        var interval = LoadInterval(start..<now, delays: delays, rules: cluster.rules)
+        var interval = LoadInterval(start..<now, delays: delays)
         for load in loads.loads {
             for query in load.queries where query.flow.answered > 0 {
                 interval.add(

@@ -42,7 +42,7 @@ extension Platform {
     /// The reply of any member names the others.
     private mutating func discoverMembers(for client: Int, _ cluster: Cluster) {
         let (specification, known) = (pools.clients[client].specification, pools.clients[client].servers)
-        guard rules.cluster.poolsDiscoverMembers, case .set = specification.target,
+        guard case .set = specification.target,
             known.contains(where: { canCommunicate(specification, $0, cluster) })
         else { return }
         let first = pools.clients[client].pools.count

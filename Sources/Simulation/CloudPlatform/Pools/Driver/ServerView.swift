@@ -73,7 +73,7 @@ extension Platform {
         view.tags = member.settings.tags
         view.lastWrite = Int64(member.applied.timestamp.seconds)
         view.term = member.ballot.term
-        if !member.settings.isDiscoverable(under: cluster.rules) || !member.isReadable {
+        if !member.settings.isDiscoverable || !member.isReadable {
             view.kind = .other
         } else {
             view.kind = !member.isPrimary ? .secondary : member.isWritablePrimary ? .primary : .other

@@ -35,7 +35,7 @@ extension Platform {
             }
         }
         // A router answers reads of a missing database itself, so they would put no load on any member.
-        if rules.cluster.poolRunCreatesDatabase, cluster.topology.sharded, cluster.home(of: name) == nil {
+        if cluster.topology.sharded, cluster.home(of: name) == nil {
             _ = execute(["create": .string(name.collection)], database: name.database, cluster: &cluster)
         }
     }

@@ -112,7 +112,7 @@ extension Platform {
         case .waiting(let operation): pools.requests[request].operation = operation
         }
         var member = cluster.lastContactedMember ?? Self.member(server.node)
-        if member == nil, rules.chargesReadsOfMissingDatabase, !pools.requests[request].isWrite {
+        if member == nil, !pools.requests[request].isWrite {
             // A router answers reads of a missing database itself, but the run's stated costs still apply.
             member = cluster.substituteReader(for: command, inMissing: database, on: server.address)
         }
@@ -150,7 +150,7 @@ extension Platform {
             ?? ServiceModel.operationSeconds(isWrite: pools.requests[request].isWrite)
         var end = pools.stations[station].compute(
             generator.exponential(mean: mean), contention: specification.contention, at: now)
-        for node in cluster.otherContactedMembers where rules.routesReadsByKey && !pools.requests[request].isWrite {
+        for node in cluster.otherContactedMembers where !pools.requests[request].isWrite {
             let other = self.station(of: node, cluster)
             pools.requests[request].otherStations.append(other)
             end = max(

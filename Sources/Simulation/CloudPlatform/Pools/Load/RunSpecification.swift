@@ -60,11 +60,7 @@ extension Platform {
     func runSpecification(_ options: Options) throws(CommandError) -> RunSpecification {
         let owner = options.owner
         let name = try options.string("name") ?? "run-\(pools.runs.count + 1)"
-        guard
-            !pools.runs.contains(where: {
-                $0.specification.name == name && (!rules.reusesNames || now < $0.ends || $0.open > 0)
-            })
-        else {
+        guard !pools.runs.contains(where: { $0.specification.name == name && (now < $0.ends || $0.open > 0) }) else {
             throw Names.inUse("run", name)
         }
         let (reads, writes) = try readAndWritePools(options)

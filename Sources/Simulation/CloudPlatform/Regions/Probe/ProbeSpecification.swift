@@ -43,9 +43,7 @@ struct ProbeSpecification: Sendable, Hashable {
 extension Platform {
     func probeSpecification(_ options: Options) throws(CommandError) -> ProbeSpecification {
         let name = try options.required("name")
-        guard
-            !regions.probes.contains(where: { $0.specification.name == name && (!rules.reusesNames || now < $0.ends) })
-        else {
+        guard !regions.probes.contains(where: { $0.specification.name == name && now < $0.ends }) else {
             throw Names.inUse("probe", name)
         }
         let reads = try options.number("reads") ?? 0
@@ -81,11 +79,8 @@ extension Platform {
 
     private func probeDuration(_ options: Options) throws(CommandError) -> Micros? {
         let name = options.document["duration"] == nil ? "for" : "duration"
-        if name == "duration" {
-            guard rules.probeTakesDuration else { throw .badValue("regions.probe has no option \"duration\".") }
-            guard options.document["for"] == nil else {
-                throw .badValue("regions.probe: for is the old name of duration. Remove it.")
-            }
+        if name == "duration", options.document["for"] != nil {
+            throw .badValue("regions.probe: for is the old name of duration. Remove it.")
         }
         return try options.document[name].map { value throws(CommandError) in try Span.parse(value, named: name) }
     }

@@ -35,7 +35,7 @@ extension Platform {
     mutating func startRegionUsers(_ options: Options, cluster: inout Cluster) throws(CommandError) -> BSONValue {
         guard hasCluster else { throw .noCluster }
         let name = try options.required("name")
-        guard !regions.users.contains(where: { $0.name == name && (!rules.reusesNames || isActive($0)) }) else {
+        guard !regions.users.contains(where: { $0.name == name && isActive($0) }) else {
             throw Names.inUse("load", name)
         }
         guard regions.users.count < RegionUsers.limit, name.utf8.count <= PoolRegistry.nameLimitBytes else {

@@ -45,7 +45,7 @@ extension ElasticStore {
         guard !rows.isEmpty, rows.count <= Self.rowLimit else {
             throw .badValue("scaler.decide needs script, one to \(Self.rowLimit) rows of figures such as { cpu: 85 }.")
         }
-        let reader = ScalerOptions(options: options, assumesBehavior: assumesPodBehavior)
+        let reader = ScalerOptions(options: options)
         let policy = try reader.policy(keeping: nil, also: Self.scriptOptions.map(\.name))
         let bounds = try reader.bounds(for: policy, keeping: nil)
         var scaler = Scaler(id: 0, name: "script", target: .nodes, policy: policy, bounds: bounds)

@@ -19,7 +19,6 @@ extension ScalerOptions {
             rule.metrics = try rows.map(metric)
         }
         if let tolerance = try options.number("tolerance") { rule.tolerance = tolerance }
-        if assumesBehavior { rule.hasBehavior = true }
         if let behavior = try options.options("behavior") {
             rule.hasBehavior = true
             if let up = try behavior.options("scaleUp") { rule.up = try rates(up, rule.up) }

@@ -27,7 +27,7 @@ extension ScalerHost {
             throw .illegalOperation(
                 "\(target.text) is already scaled by \(other.name). A target can have only one scaler.")
         }
-        let reader = ScalerOptions(options: options, assumesBehavior: elastic.assumesPodBehavior)
+        let reader = ScalerOptions(options: options)
         let policy = try reader.policy(keeping: nil)
         try checkResources(of: policy, target)
         let scaler = Scaler(
@@ -58,7 +58,7 @@ extension ScalerHost {
         if let target = try options.string("target"), target != scaler.target.text {
             throw .illegalOperation("\(scaler.name) scales \(scaler.target.text). Create another scaler for \(target).")
         }
-        let reader = ScalerOptions(options: options, assumesBehavior: elastic.assumesPodBehavior)
+        let reader = ScalerOptions(options: options)
         let policy = try reader.policy(keeping: scaler.policy)
         try checkResources(of: policy, scaler.target)
         let sameKind = policy.name == scaler.policy.name

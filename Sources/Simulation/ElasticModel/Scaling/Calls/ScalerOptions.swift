@@ -7,8 +7,6 @@ import SimKernel
 /// Reads and validates a scaler's options.
 struct ScalerOptions {
     let options: Options
-    /// See `ElasticStore.assumesPodBehavior`.
-    let assumesBehavior: Bool
 
     /// - Throws: BadValue (2) or TypeMismatch (14), naming what is wrong.
     func policy(keeping old: ScalingPolicy?, also extra: [String] = []) throws(CommandError) -> ScalingPolicy {

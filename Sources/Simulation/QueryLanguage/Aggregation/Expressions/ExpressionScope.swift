@@ -15,9 +15,6 @@ package struct ExpressionConstants: Sendable {
     let random: RandomNumbers?
     /// How the command compares strings.
     package var collation = Collation.simple
-    /// Whether `$sort` by `_id` alone compares arrays as a whole, and a pipeline update keeps `_id` in front. It is
-    /// turned off only to replay older journals.
-    package var treatsIDLikeServer = true
 
     package init(
         now: Int64, clusterTime: BSONTimestamp, variables: BSONDocument = [:], random: RandomNumbers? = nil

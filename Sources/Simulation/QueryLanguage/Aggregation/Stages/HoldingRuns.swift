@@ -20,7 +20,7 @@ final class SortRun: StageRun {
 
     init(_ pattern: SortPattern, _ environment: PipelineEnvironment) {
         self.pattern = pattern.collated(by: environment.constants.collation)
-        isByWholeID = environment.constants.treatsIDLikeServer && pattern.fields.map(\.path.text) == ["_id"]
+        isByWholeID = pattern.fields.map(\.path.text) == ["_id"]
         memory = CollectedMemory(environment.budget)
     }
 

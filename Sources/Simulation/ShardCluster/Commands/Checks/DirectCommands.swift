@@ -6,7 +6,7 @@ extension Cluster {
     ///
     /// - Throws: CommandNotSupported (115) if the command would also change another shard, or the routers' catalog.
     func requireConfined(_ request: CommandRequest) throws(CommandError) {
-        guard rules.confinesDirectCommands, topology.sharded, running.independentSet == nil,
+        guard topology.sharded, running.independentSet == nil,
             !request.traits.isDisjoint(with: [.changesCollection, .createsCollection])
         else { return }
         switch request.node {

@@ -6,7 +6,6 @@ import SimKernel
 extension Cluster {
     /// compact: returns the free space in one member's file to its disk. It is not replicated.
     mutating func compact(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
-        guard rules.reportsSizesLikeServer else { throw .unavailable("compact") }
         guard !request.isOnRouter else { throw .commandNotSupported("compact not allowed through mongos") }
         let arguments = try CommandArguments(request, fields: ["force", "dryRun", "freeSpaceTargetMB"])
         let name = try request.namespace()

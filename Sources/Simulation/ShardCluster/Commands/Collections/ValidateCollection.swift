@@ -17,15 +17,14 @@ extension Cluster {
             throw .invalidOptions(
                 "Running the validate command with { repair: true } can only be performed in standalone mode.")
         }
-        if options["background"]?.truthy == true, options["full"]?.truthy == true, rules.refusesFullBackgroundValidation
-        {
+        if options["background"]?.truthy == true, options["full"]?.truthy == true {
             throw .invalidOptions(
                 "Running the validate command with both { background: true } and { full: true } is not supported.")
         }
         let isOnlyMetadata = options["metadata"]?.truthy == true
         var raw = BSONDocument()
         var documents = 0
-        let budget = rules.computesBulkReads ? StepBudget() : nil
+        let budget = StepBudget()
         for shard in contactTargets(of: name, request) {
             guard let stored = self[shard].collections[name] else { continue }
             documents = max(documents, stored.count)

@@ -6,7 +6,7 @@ import SimKernel
 /// Statistics of the config database's collections, which store no indexes.
 extension Cluster {
     private func configView(named name: Namespace) -> ConfigView? {
-        name.database == "config" && rules.describesSystemCollections ? ConfigView(rawValue: name.collection) : nil
+        name.database == "config" ? ConfigView(rawValue: name.collection) : nil
     }
 
     /// The result of `$collStats`; nil for a collection of another database.
@@ -16,13 +16,13 @@ extension Cluster {
         entry.append("localTime", .date(VirtualDate.ms(now)))
         if fields["storageStats"] != nil {
             let bytes: Int = documents.reduce(0) { $0 + $1.bytes.count }
-            let size: BSONValue = rules.narrowed(Int64(bytes) / scale)
+            let size: BSONValue = .integer(Int64(bytes) / scale)
             let indexSizes = BSONDocument(view.indexes.map { ($0.name, BSONValue.int32(0)) })
             let figures: BSONDocument = [
                 "size": size, "count": .integer(documents.count),
                 "avgObjSize": .integer(bytes / max(documents.count, 1)), "numOrphanDocs": 0, "storageSize": size,
                 "capped": false, "nindexes": .integer(view.indexes.count), "totalIndexSize": 0,
-                "indexSizes": .document(indexSizes), "totalSize": size, "scaleFactor": rules.narrowed(scale),
+                "indexSizes": .document(indexSizes), "totalSize": size, "scaleFactor": .integer(scale),
             ]
             entry.append("storageStats", .document(figures))
         }

@@ -8,7 +8,7 @@ extension Cluster {
     ///   - routed: The shards that a router asks. A connection to a replica set needs only that set.
     ///   - preference: Given if the command ignores the client's read preference.
     mutating func contact(_ routed: [ShardID], preferring preference: ReadPreference? = nil) {
-        guard rules.reportsNeedShards, let node = running.context.node else { return }
+        guard let node = running.context.node else { return }
         let asked: [ShardID] =
             switch node {
             case .router: routed

@@ -31,13 +31,10 @@ extension Cluster {
         for shard in measured {
             let own = totals(of: request.database, on: [shard], at: request.node)
             let part = report(own, request, scale: scale, isRouted: false).setting("ok", .double(1))
-            raw.append(
-                self[shard].replicaSet.connectionString,
-                .document(rules.reportsSizesLikeServer ? part : legacyShardStatistics(part)))
+            raw.append(self[shard].replicaSet.connectionString, .document(part))
         }
-        var sum = totals(of: request.database, on: measured, at: request.node)
-        if !rules.reportsSizesLikeServer { sum.collections = namespaces(in: request.database).count }
-        var reply: BSONDocument = request.isOnRouter || !rules.reportsSizesLikeServer ? ["raw": .document(raw)] : [:]
+        let sum = totals(of: request.database, on: measured, at: request.node)
+        var reply: BSONDocument = request.isOnRouter ? ["raw": .document(raw)] : [:]
         reply.append(fieldsOf: report(sum, request, scale: scale, isRouted: request.isOnRouter))
         return .reply(success(reply), latency: CommandCosts.catalogRead)
     }
@@ -45,29 +42,28 @@ extension Cluster {
     /// The entries of listDatabases. A database is listed only while it has a collection or a view.
     func databaseEntries(_ request: CommandRequest) -> [BSONDocument] {
         let measured = measuredShards(request)
-        let hasLocal = rules.listsStoredDatabases && isShardMember(request.node)
+        let hasLocal = isShardMember(request.node)
         let stored = measured.flatMap { self[$0].collections.names.map(\.database) }
         return Set(databaseNames + stored + (hasLocal ? ["local"] : [])).sorted().compactMap { name in
             var sizes: [(shard: String, bytes: Int64)] = ["admin", "config"].contains(name) ? [("config", 0)] : []
             for shard in measured {
                 let own = totals(of: name, on: [shard], at: request.node)
-                let bytes = rules.reportsSizesLikeServer ? own.totalBytes : own.dataBytes
-                if own.exists { sizes.append((self[shard].name, bytes)) }
+                if own.exists { sizes.append((self[shard].name, own.totalBytes)) }
             }
             if name == "local", hasLocal {
                 sizes = reportingShards(request).map { (self[$0].name, self[$0].oplog.bytes) }
             }
-            guard rules.listsStoredDatabases ? !sizes.isEmpty : databaseNames.contains(name) else { return nil }
+            guard !sizes.isEmpty else { return nil }
             let size: Int64 = sizes.reduce(0) { $0 + $1.bytes }
             let entry: BSONDocument = ["name": .string(name), "sizeOnDisk": .int64(size), "empty": false]
-            guard request.isOnRouter, rules.reportsSizesLikeServer else { return entry }
+            guard request.isOnRouter else { return entry }
             return entry.setting("shards", .document(BSONDocument(sizes.map { ($0.shard, .int64($0.bytes)) })))
         }
     }
 
     /// The shards whose sizes a node reports; none for a config server.
     func measuredShards(_ request: CommandRequest) -> [ShardID] {
-        if request.isOnRouter || !rules.reportsSizesLikeServer { return activeShards }
+        if request.isOnRouter { return activeShards }
         return isShardMember(request.node) ? reportingShards(request) : []
     }
 
@@ -107,8 +103,8 @@ extension Cluster {
     private func report(_ sum: DatabaseTotals, _ request: CommandRequest, scale: Int64, isRouted: Bool) -> BSONDocument
     {
         // Members send longs, and a router narrows their sums.
-        func total(_ number: Int64) -> BSONValue { isRouted ? rules.narrowed(number) : .int64(number) }
-        func counted(_ number: Int) -> BSONValue { isRouted ? .integer(number) : rules.widened(number) }
+        func total(_ number: Int64) -> BSONValue { isRouted ? .integer(number) : .int64(number) }
+        func counted(_ number: Int) -> BSONValue { isRouted ? .integer(number) : .int64(Int64(number)) }
         func scaled(_ bytes: Int64) -> BSONValue { .double(Double(bytes) / Double(scale)) }
         let average = Double(sum.dataBytes) / Double(max(1, sum.objects))
         var report: BSONDocument = [
@@ -119,10 +115,9 @@ extension Cluster {
             "totalSize": scaled(sum.totalBytes), "totalFreeStorageSize": scaled(sum.freeBytes),
             "scaleFactor": total(scale),
         ]
-        if request.document["freeStorage"]?.truthy != true || !rules.reportsSizesLikeServer {
+        if request.document["freeStorage"]?.truthy != true {
             for key in ["freeStorageSize", "indexFreeStorageSize", "totalFreeStorageSize"] { report[key] = nil }
         }
-        guard rules.reportsSizesLikeServer else { return report }
         return report.setting("fsUsedSize", scaled(sum.diskUsedBytes)).setting("fsTotalSize", scaled(sum.diskBytes))
     }
 }

@@ -31,7 +31,7 @@ extension Cluster {
             if !request.isOnRouter, !isStandalone(request.node) {
                 reply.append("repl", .document(replicationStatus(of: request.node)))
             }
-            if !request.isOnRouter, rules.showsLoads {
+            if !request.isOnRouter {
                 let examined = operationCounters.document(of: process, [.scanned, .scannedObjects])
                 reply.append("globalLock", .document(loadQueues(at: request.node)))
                 reply.append("metrics", ["queryExecutor": .document(examined)])
@@ -90,7 +90,7 @@ extension Cluster {
         return [
             "countDonorMoveChunkCommitted": .int64(donated), "countRecipientMoveChunkStarted": .int64(received),
             "countDocsClonedOnRecipient": .int64(cloned),
-            "rangeDeleterTasks": rules.narrowed(Int64(self[shard].orphans.count)),
+            "rangeDeleterTasks": .integer(Int64(self[shard].orphans.count)),
             "countDocsOrphaned": .int64(orphans),
         ]
     }

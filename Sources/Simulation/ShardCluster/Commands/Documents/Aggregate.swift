@@ -70,7 +70,7 @@ extension Cluster {
     {
         let parsed = try Pipeline(
             stages, variables: constants.variables.keys, constants: constants, hasCollection: hasCollection)
-        return rules.movesFiltersForward ? try parsed.movingFiltersForward() : parsed
+        return try parsed.movingFiltersForward()
     }
 
     private static func batchSize(in options: BSONDocument) throws(CommandError) -> Int? {

@@ -50,7 +50,7 @@ extension Cluster {
                     6_789_100, "The $shardedDataDistribution stage specification must be an empty object")
             }
             try Self.requireAdmin(request, name, isCollectionless: true)
-            guard request.isOnRouter || !rules.reportsNeedShards else {
+            guard request.isOnRouter else {
                 throw .location(6_789_101, "The $shardedDataDistribution stage can only be run on mongoS")
             }
             contact(activeShards)
@@ -88,10 +88,10 @@ extension Cluster {
                 let owned = ownedTotals(of: name, on: shard)
                 return [
                     "shardName": .string(self[shard].name),
-                    "numOrphanedDocs": rules.narrowed(Int64(stored.count - owned.count)),
-                    "numOwnedDocuments": rules.narrowed(Int64(owned.count)),
-                    "ownedSizeBytes": rules.narrowed(owned.bytes),
-                    "orphanedSizeBytes": rules.narrowed(stored.dataBytes - owned.bytes),
+                    "numOrphanedDocs": .integer(Int64(stored.count - owned.count)),
+                    "numOwnedDocuments": .integer(Int64(owned.count)),
+                    "ownedSizeBytes": .integer(owned.bytes),
+                    "orphanedSizeBytes": .integer(stored.dataBytes - owned.bytes),
                 ]
             }
             return ["ns": .string(name.text), "shards": .array(shards)]

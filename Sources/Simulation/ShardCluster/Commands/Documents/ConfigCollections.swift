@@ -17,7 +17,7 @@ extension Cluster {
     mutating func updateConfig(
         _ name: Namespace, _ statement: UpdateStatement, _ batch: inout WriteBatch, index: Int
     ) throws(CommandError) {
-        let editsShards = name.collection == "shards" && rules.cancelsDraining && !statement.isUpsert
+        let editsShards = name.collection == "shards" && !statement.isUpsert
         guard editsShards || ["settings", "collections", "chunks"].contains(name.collection) else {
             return try requireWritable(name)
         }

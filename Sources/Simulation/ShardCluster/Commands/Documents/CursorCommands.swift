@@ -70,7 +70,7 @@ extension Cluster {
         let isOpen = cursor.hasMore && !isSingle
         if isOpen {
             cursor.history?.truncateCommand()
-            if cursor.id == 0, rules.continuesAfterFullBatch { cursor.id = newCursorID() }
+            if cursor.id == 0 { cursor.id = newCursorID() }
             cursors.insert(cursor)
         }
         let reply = Self.reply(firstBatch: batch, id: isOpen ? cursor.id : 0, namespace: cursor.namespace)
@@ -82,8 +82,7 @@ extension Cluster {
 
     /// Whether documents are too large for one reply, so that a fast path must not return them without a cursor.
     func needsSeveralBatches(_ documents: [BSONDocument]) -> Bool {
-        documents.count > 1 && rules.continuesAfterFullBatch
-            && documents.reduce(0) { $0 + $1.bytes.count } > CrudLimits.batchBytes
+        documents.count > 1 && documents.reduce(0) { $0 + $1.bytes.count } > CrudLimits.batchBytes
     }
 
     static func reply(firstBatch batch: [BSONDocument], id: Int64, namespace: String) -> BSONDocument {
@@ -111,7 +110,7 @@ extension Cluster {
         listing documents: [BSONDocument], in namespace: String, _ arguments: CommandArguments
     ) throws(CommandError) -> CommandOutcome {
         let given = try arguments.document("cursor")?["batchSize"]?.int64
-        let size = given.flatMap { rules.returnsListsInBatches ? Int(clamping: max(0, $0)) : nil } ?? .max
+        let size = given.map { Int(clamping: max(0, $0)) } ?? .max
         guard size < documents.count || needsSeveralBatches(documents) else {
             let whole = Self.reply(firstBatch: documents, id: 0, namespace: namespace)
             return .reply(success(whole), latency: CommandCosts.catalogRead)

@@ -17,7 +17,7 @@ extension Cluster {
         var query = FindQuery(matcher)
         query.hint = effectiveHint(arguments["hint"])
         query.answer = .distinct(path)
-        if rules.distinctSeesOrphans { source = try source.showingOrphans(toDistinct: path, query) }
+        source = try source.showingOrphans(toDistinct: path, query)
         source = try planned(source, of: name, for: query, read: request, .distinct)
         recordIndexUse(of: name, source, query)
         var seen: Set<KeyString> = []

@@ -19,7 +19,7 @@ extension Cluster {
         let count = isRandom ? OpenCursor.maxPerRequest : size ?? CrudLimits.firstBatch
         let budget = StepBudget()
         let result: ReadResult
-        if let found = source.lookUp(query, first: count, rules) {
+        if let found = source.lookUp(query, first: count) {
             result = found
         } else {
             let isRouted = if case .router = request.node { topology.sharded } else { false }
@@ -89,7 +89,7 @@ extension Cluster {
 
     /// An empty document means no hint.
     func effectiveHint(_ given: BSONValue?) -> BSONValue? {
-        if rules.ignoresEmptyHints, given?.document?.isEmpty == true { return Optional.none }
+        if given?.document?.isEmpty == true { return Optional.none }
         return given
     }
 

@@ -16,19 +16,13 @@ extension Cluster {
         if hasDefaultCollations, !defaultCollation(of: name).isSimple { return nil }
         let key = KeyString(lookup.value)
         let refusals = routers[router].staleConfigErrors
-        let shard: ShardID
-        do throws(CommandError) { shard = try shardOwning(name, key: key, router: router) } catch {
-            guard rules.readsDroppedDatabaseAsEmpty else { throw error }
-            return nil
-        }
+        guard let shard = try? shardOwning(name, key: key, router: router) else { return nil }
         // The refreshed table may have another shard key.
         guard routers[router].staleConfigErrors == refusals else { return nil }
         if hiddenRanges(of: name, on: shard) != nil { return nil }
         let maximum = min(lookup.limit, CrudLimits.firstBatch) + 1
-        let plans = rules.runsExplainedPlan
         let found = shards[shard.slot].collections.read(name) { stored -> [BSONDocument]? in
-            // `&&` would capture a copy of the collection.
-            if plans, stored.hasSeveralIndexes(on: lookup.field) { return nil }
+            if stored.hasSeveralIndexes(on: lookup.field) { return nil }
             return stored.documents(with: key, in: lookup.field, maximum: maximum)
         }
         guard case .some(.some(let documents)) = found, documents.count <= CrudLimits.firstBatch,

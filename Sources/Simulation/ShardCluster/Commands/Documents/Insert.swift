@@ -19,7 +19,7 @@ extension Cluster {
                     try insertConfig(document, into: name)
                     batch.matched += 1
                 } catch {
-                    guard rules.validatesSettings, name.collection == "settings" else { throw error }
+                    guard name.collection == "settings" else { throw error }
                     batch.fail(index, error)
                     if isOrdered { break }
                 }

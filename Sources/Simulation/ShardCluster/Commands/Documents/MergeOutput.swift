@@ -50,7 +50,7 @@ extension Cluster {
         of stage: MergeStage, in name: Namespace, _ collation: Collation, _ request: CommandRequest
     ) throws(CommandError) -> [String] {
         if stage.on.isEmpty {
-            let key = rules.mergesOnShardKey ? shardKey(of: name)?.fields.map(\.name) ?? [] : []
+            let key = shardKey(of: name)?.fields.map(\.name) ?? []
             return key.contains("_id") ? key : key + ["_id"]
         }
         let isUnique = firstShare(of: name)?.indexes.contains {
@@ -72,7 +72,7 @@ extension Cluster {
                 throw .location(
                     51132, "$merge write error: 'on' field '\(field)' cannot be missing, null, undefined or an array")
             }
-            if rules.mergesOnShardKey, case .array = value {
+            if case .array = value {
                 throw .location(51185, "$merge write error: 'on' field '\(field)' is an array")
             }
             filter.append(field, ["$eq": value])
@@ -84,9 +84,7 @@ extension Cluster {
     private func requireSameShardKey(
         _ changed: BSONDocument, as old: BSONDocument, in name: Namespace
     ) throws(CommandError) {
-        guard rules.mergesOnShardKey, let pattern = shardKey(of: name),
-            try pattern.key(of: changed) != pattern.key(of: old)
-        else { return }
+        guard let pattern = shardKey(of: name), try pattern.key(of: changed) != pattern.key(of: old) else { return }
         throw .illegalOperation(
             "Must run update to shard key field in a multi-statement transaction or with retryWrites: true.")
     }

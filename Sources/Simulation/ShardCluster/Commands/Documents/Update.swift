@@ -131,7 +131,7 @@ extension Cluster {
             return
         }
         let pattern = entry.pattern
-        if rules.targetsLikeMongos, pattern.key(fixedBy: statement.matcher) != nil { return }
+        if pattern.key(fixedBy: statement.matcher) != nil { return }
         let fixed = statement.matcher.fixedPaths().map(\.path.text)
         guard pattern.fields.allSatisfy({ fixed.contains($0.name) }) else {
             throw CommandError(
@@ -148,7 +148,7 @@ extension Cluster {
         isForced: Bool = false, _ request: CommandRequest, _ batch: inout WriteBatch
     ) throws(CommandError) -> Bool {
         running.work.update(found.shard) { $0.matched += 1 }
-        if changed == found.document, !(isForced && rules.writesEqualReplacements) { return false }
+        if changed == found.document, !isForced { return false }
         if let pattern = catalog.collections.read(name, { $0.pattern }),
             !pattern.isSame(in: changed, as: found.document)
         {
@@ -226,10 +226,9 @@ extension Cluster {
         } catch {
             throw error.hasCode(.duplicateKey) ? Self.refusedMove(error) : error
         }
-        if rules.deletesMovedDocumentFirst { try remove(found, from: name) }
+        try remove(found, from: name)
         record(.insert, in: name, changed, on: owner, undo: .remove(id), as: .insert)
-        if !rules.deletesMovedDocumentFirst { try remove(found, from: name) }
-        if rules.changesKeysOnlyWithTransactionNumber { running.convertStatementToTransaction() }
+        running.convertStatementToTransaction()
     }
 
     /// The server inserts the moved document in a transaction and names the probable cause of a duplicate `_id`.
@@ -295,6 +294,6 @@ extension Cluster {
     }
 
     private func lacksTransactionNumber(_ request: CommandRequest) -> Bool {
-        request.session?.number == nil && request.isOnRouter && rules.changesKeysOnlyWithTransactionNumber
+        request.session?.number == nil && request.isOnRouter
     }
 }

@@ -44,7 +44,7 @@ extension Cluster {
 
     private mutating func directRoute(_ name: Namespace, on shard: ShardID) throws(CommandError) -> WriteRoute {
         if topology.sharded, running.independentSet == nil {
-            if self[shard].collections[name] == nil, rules.createsOnShards { try createDirectly(name, on: shard) }
+            if self[shard].collections[name] == nil { try createDirectly(name, on: shard) }
             guard self[shard].collections[name] != nil else {
                 throw .illegalOperation("writes to a shard go through a router")
             }

@@ -10,7 +10,7 @@ extension Cluster {
         _ name: Namespace, _ query: FindQuery, isUpsert: Bool, _ request: CommandRequest, _ batch: inout WriteBatch
     ) throws(CommandError) -> [FoundDocument] {
         let source = try source(of: name, for: query.matcher, request)
-        guard source.parts.count > 1, rules.broadcastsWritesByID, !isUpsert, query.sort == nil, query.matcher.fixesID
+        guard source.parts.count > 1, !isUpsert, query.sort == nil, query.matcher.fixesID
         else { return try findOne(name, query, in: source, request, &batch).map { [$0] } ?? [] }
         var found: [FoundDocument] = []
         for part in source.parts {

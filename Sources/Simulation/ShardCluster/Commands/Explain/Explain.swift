@@ -39,7 +39,7 @@ extension Cluster {
         var shards = try source.parts.map { (part) throws(CommandError) in
             let planner = TrialPlanner(
                 query: query, write: write, command: request.document, part: part, source: source,
-                filteredKey: filteredKey, rules: rules)
+                filteredKey: filteredKey)
             let (winner, rejected) = try planner.plans()
             return ShardExplanation(
                 shard: part.shard, stored: part.stored, winner: winner, rejected: rejected,
@@ -53,16 +53,13 @@ extension Cluster {
                 ShardExplanation(shard: shard, stored: nil, winner: plan, rejected: [], figures: StageStatistics(plan))
             ]
         }
-        let statistics =
-            executes && !rules.timesExplainByItsPlan
-            ? try source.statisticsOfOrdinaryRead(query, command: request.document) : shards.map(\.statistics)
-        let latency = DocumentCosts.read(statistics)
+        let latency = DocumentCosts.read(shards.map(\.statistics))
         let report = ExplainReport(
             cluster: self, namespace: name, query: query, shards: shards,
             routerStage: isRouted ? Self.routerStage(query, write, shardCount: shards.count) : nil,
             command: request.document)
         var reply: BSONDocument = report.document(executes: executes, latency: latency)
-        if isRouted, rules.explainsPipelineSplit, let stages = request.document["pipeline"]?.array {
+        if isRouted, let stages = request.document["pipeline"]?.array {
             reply.append(fieldsOf: report.split(of: stages, executes: executes, latency: latency))
         }
         return .reply(success(reply), latency: latency)
@@ -139,30 +136,5 @@ extension Cluster {
         }
         reply.append(fieldsOf: ExplainReport.footer(for: request.document))
         return .reply(success(reply), latency: CommandCosts.catalogRead)
-    }
-}
-
-extension ReadSource {
-    /// The basis for the latency of explain when replaying older journals.
-    func statisticsOfOrdinaryRead(_ query: FindQuery, command: BSONDocument) throws(CommandError) -> [ReadStatistics] {
-        var query = query
-        let statement = (command["updates"] ?? command["deletes"])?.array?.first?.document
-        if statement?["limit"]?.int64 == 1 || statement?["multi"]?.truthy == false { query.limit = 1 }
-        guard query.answer != .documents, documents == nil else {
-            return try read(query, first: .max, StepBudget()).statistics
-        }
-        return try parts.map { (part) throws(CommandError) in
-            var own = ReadStatistics()
-            if case .distinct(let path) = query.answer, let walk = DistinctScan(part, query, path) {
-                try walk.visit(part.stored, &own, StepBudget(), of: path) { _ in true }
-            } else if let walk = distinctScan(query)?.walk {
-                try walk.visit(part.stored, &own, StepBudget(), for: query) { _ in true }
-            } else {
-                let alone = ReadSource(parts: [part], pattern: pattern)
-                own = try alone.read(query, first: .max, StepBudget()).statistics.first ?? own
-                if query.isCount, query.matcher.isAlwaysTrue, query.hint == nil { own.documentsExamined = 0 }
-            }
-            return own
-        }
     }
 }

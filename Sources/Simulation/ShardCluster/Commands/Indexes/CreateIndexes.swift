@@ -53,7 +53,7 @@ extension Cluster {
         guard quorum.string != nil || quorum.isNumber else {
             throw .failedToParse("commitQuorum has to be a number or a string")
         }
-        guard rules.checksCommitQuorum, quorum != "votingMembers" else { return }
+        guard quorum != "votingMembers" else { return }
         guard let concern = try? WriteConcern(["w": quorum]) else {
             throw .failedToParse("commitQuorum has to be a non-negative number and not greater than 50")
         }

@@ -13,7 +13,7 @@ extension Cluster {
         guard let stored = firstShare(of: name) else { throw .namespaceNotFound("ns not found \(name)") }
         let pattern = shardKey(of: name)
         var victims = try indexNames(wanted, in: stored)
-        if let pattern, wanted == .string("*"), rules.keepsUsableShardKeyIndex {
+        if let pattern, wanted == .string("*") {
             let kept = stored.indexes.filter(pattern.isSupported(by:))
             victims.removeAll { victim in kept.contains { $0.isNamed(victim) } }
         } else if let pattern, includesLastShardKeyIndex(victims, of: name) {
@@ -90,10 +90,6 @@ extension Cluster {
     /// Whether dropping or hiding these indexes would leave a shard without a usable index on the shard key.
     func includesLastShardKeyIndex(_ indexes: [String], of name: Namespace) -> Bool {
         guard let pattern = shardKey(of: name) else { return false }
-        guard rules.keepsUsableShardKeyIndex else {
-            return firstShare(of: name)?.indexes.contains { !indexes.contains($0.name) && pattern.isSupported(by: $0) }
-                == false
-        }
         return storingShards.compactMap { self[$0].collections[name] }.contains { stored in
             let compatible = stored.storedIndexes.filter { pattern.isSupported(by: $0.spec) }
             return compatible.contains { indexes.contains($0.spec.name) }

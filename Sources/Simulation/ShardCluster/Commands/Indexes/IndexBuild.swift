@@ -67,7 +67,6 @@ extension Cluster {
 
     /// Whether enough members of each shard have received the start of a build. By default, that is every voter with data.
     private func hasCommitQuorum(_ build: IndexBuild) -> Bool {
-        guard rules.awaitsCommitQuorum else { return true }
         let quorum = build.request.document["commitQuorum"] ?? "votingMembers"
         return build.scans.allSatisfy { shard, _ in
             let set = self[shard].replicaSet

@@ -38,7 +38,7 @@ extension Cluster {
         contact(catalog.collections[name]?.chunks.chunks.first.map { [$0.shard] } ?? owners(of: name))
         var specs =
             name.database == "config" ? ConfigView(rawValue: name.collection)?.indexes : firstShare(of: name)?.indexes
-        if name == Namespace("admin", "system.version"), rules.describesSystemCollections { specs = [.id] }
+        if name == Namespace("admin", "system.version") { specs = [.id] }
         if isProfile(name), profileInfo(of: name.database, at: request.node) != nil { specs = [] }
         guard let indexes = specs?.map(\.document) else { throw .namespaceNotFound("ns does not exist: \(name)") }
         return try reply(listing: indexes, in: name.text, arguments)

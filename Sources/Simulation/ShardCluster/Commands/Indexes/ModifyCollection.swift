@@ -27,7 +27,7 @@ extension Cluster {
         let change = try arguments.document("index").map { (index) throws(CommandError) in
             try IndexChange(index, of: stored, shardKey: shardKey(of: name))
         }
-        if rules.keepsUsableShardKeyIndex, let change, change.hidden == true, shardKey(of: name)?.isHashed == false,
+        if let change, change.hidden == true, shardKey(of: name)?.isHashed == false,
             includesLastShardKeyIndex([change.spec.name], of: name)
         {
             throw .invalidOptions("Can't hide the only compatible index for this collection's shard key")

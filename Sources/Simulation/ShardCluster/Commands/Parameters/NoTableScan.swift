@@ -13,10 +13,7 @@ extension Cluster {
         else { return }
         for part in source.parts where parameter(.notablescan, of: .shard(part.shard)).truthy {
             let query = try FindQuery(firstOf: matcher, sort: nil, hint: effectiveHint(request.document["hint"]))
-            let plan =
-                try rules.runsExplainedPlan
-                ? PlanEnumerator(part.stored, query).plans()[0] : part.access(matcher, hint: query.hint)
-            guard case .scan = plan.route else { continue }
+            guard case .scan = try PlanEnumerator(part.stored, query).plans()[0].route else { continue }
             throw CommandError(
                 .noQueryExecutionPlans,
                 "error processing query: ns=\(name): planner returned error :: caused by :: "

@@ -40,13 +40,9 @@ extension Cluster {
             try UnavailableParameters.refuse(name)
             return nil
         }
-        if parameter == .notablescan || parameter == .maxTransactionLockRequestTimeoutMillis {
-            guard rules.hasFixtureParameters else { return nil }
-        }
-        if parameter.isAboutLogs || parameter == .ttlMonitorSleepSecs, !rules.hasMonitorAndLogParameters { return nil }
         guard case .router = node, parameter.isSettable, !parameter.isAboutLogs else { return parameter }
         // A router has this parameter, but plans no queries.
-        return parameter == .notablescan && rules.hasMonitorAndLogParameters ? parameter : nil
+        return parameter == .notablescan ? parameter : nil
     }
 
     /// - Throws: InvalidOptions (72), CommandNotSupported (115).

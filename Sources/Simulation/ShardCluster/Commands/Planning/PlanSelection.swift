@@ -8,7 +8,6 @@ extension Cluster {
     func planned(
         _ source: ReadSource, of name: Namespace, for query: FindQuery, read: CommandRequest?
     ) throws(CommandError) -> ReadSource {
-        guard rules.runsExplainedPlan else { return source }
         var planned = source
         planned.parts = try source.parts.map { (part) throws(CommandError) in
             let candidates = try PlanEnumerator(part.stored, query).plans()

@@ -43,7 +43,6 @@ struct PlanTrial {
         let haveSameStages = tied.allSatisfy { plans[$0].stageNames == plans[tied[0]].stageNames }
         let winners = Self.highest(of: tied) { place in
             let (scans, documents) = (plans[place].scans, -runs[place].figures.totalDocuments)
-            guard planner.rules.runsExplainedPlan else { return [documents] + plans[place].legacyTieBreakers }
             return (haveSameStages ? scans.flatMap(\.tightness) : []) + [documents]
         }
         best = winners[0]

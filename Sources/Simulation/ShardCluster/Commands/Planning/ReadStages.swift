@@ -38,12 +38,6 @@ extension TrialPlanner {
         return stages(above: draft, isSorted: plan.isSorted)
     }
 
-    func stages(ofBranches scans: [(scan: IndexScan, matcher: Matcher)]) -> PlanStage {
-        let branches = scans.map { Self.access($0.scan, $0.matcher) }
-        let union = PlanStage("OR", .union, inputs: branches.map(\.stage))
-        return stages(above: Draft(stage: union, unfetched: branches.flatMap(\.unfetched)), isSorted: false)
-    }
-
     /// The server's lookup by `_id` where the express plan does not apply.
     func stages(ofLookUp scan: IndexScan) -> PlanStage {
         let stage = PlanStage("IDHACK", .lookUp(scan, fetches: true, dropsOrphans: false))
@@ -103,8 +97,7 @@ extension TrialPlanner {
         if query.projection?.inclusions.map(draft.holds) != true { draft.fetch() }
         guard let projection = query.projection else { return }
         let isCovered = draft.unfetched.count == 1
-        let hasBranches =
-            draft.unfetched.count > 1 || rules.runsExplainedPlan && isCovered && draft.stage.scans.count > 1
+        let hasBranches = draft.unfetched.count > 1 || isCovered && draft.stage.scans.count > 1
         let kind = !projection.isSimple || hasBranches ? "DEFAULT" : isCovered ? "COVERED" : "SIMPLE"
         draft.stage.wrap("PROJECTION_" + kind, .pass, ["transformBy": .document(query.projected)])
     }

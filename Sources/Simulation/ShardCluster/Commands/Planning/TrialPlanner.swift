@@ -11,7 +11,6 @@ struct TrialPlanner {
     let source: ReadSource
     /// The shard key, if the plan has to drop orphans.
     let filteredKey: ShardKeyPattern?
-    var rules = ClusterRules()
 
     func plans() throws(CommandError) -> (winner: PlanStage, rejected: [PlanStage]) {
         if let plan = try expressPlan() { return (plan, []) }
@@ -20,7 +19,6 @@ struct TrialPlanner {
             return (PlanStage("RECORD_STORE_FAST_COUNT", .count(skip: skip, limit: limit)), [])
         }
         if query.matcher.root.isAlwaysFalse { return (completed(.empty), []) }
-        guard rules.runsExplainedPlan else { return try legacyPlans() }
         let enumerator = PlanEnumerator(part.stored, query)
         let plans = try ranked(enumerator.plans()).map(stages).map {
             completed(enumerator.subqueries == nil ? $0 : PlanStage("SUBPLAN", .pass, inputs: [$0]))

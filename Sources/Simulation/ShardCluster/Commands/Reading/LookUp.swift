@@ -7,7 +7,7 @@ extension ReadSource {
     /// requires that the first suitable index is ascending on that field alone, and that no shard has orphans.
     ///
     /// Nil for anything else.
-    func lookUp(_ query: FindQuery, first count: Int, _ rules: ClusterRules) -> ReadResult? {
+    func lookUp(_ query: FindQuery, first count: Int) -> ReadResult? {
         guard documents == nil, query.sort == nil, query.projection == nil, query.hint == nil, query.skip == 0,
             query.form == .document, query.limits == nil,
             let (field, value) = query.matcher.equalities?.only
@@ -20,7 +20,7 @@ extension ReadSource {
             defer { result.statistics.append(statistics) }
             guard result.documents.count < wanted else { continue }
             guard part.hidden == nil, part.stored.bulkCount == 0, part.stored.isFirst(ascending: field),
-                !rules.runsExplainedPlan || !part.stored.hasSeveralIndexes(on: field),
+                !part.stored.hasSeveralIndexes(on: field),
                 let found = part.stored.documents(with: key, in: field, maximum: wanted - result.documents.count)
             else { return nil }
             statistics.keysExamined = found.count

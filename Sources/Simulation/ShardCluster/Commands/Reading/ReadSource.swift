@@ -126,7 +126,7 @@ extension Cluster {
             guard let stored = try readable(name, on: shard, at: time) else { continue }
             let hidden = running.context.concern.level == .available ? nil : hiddenRanges(of: name, on: shard)
             parts.append(
-                ReadSource.Part(shard: shard, stored: stored, hidden: hidden, computesBulk: rules.computesBulkReads))
+                ReadSource.Part(shard: shard, stored: stored, hidden: hidden, computesBulk: computesBulkReads))
         }
         var source = ReadSource(parts: parts, pattern: pattern)
         source.isPartial = targets.count < owners.count
@@ -144,7 +144,7 @@ extension Cluster {
         let time = readTime(of: [shard])
         guard let stored = try readable(name, on: shard, at: time) else { return .empty }
         return ReadSource(
-            parts: [ReadSource.Part(shard: shard, stored: stored, hidden: nil, computesBulk: rules.computesBulkReads)],
+            parts: [ReadSource.Part(shard: shard, stored: stored, hidden: nil, computesBulk: computesBulkReads)],
             pattern: catalog.collections.read(name) { $0.pattern })
     }
 
@@ -165,7 +165,6 @@ extension Cluster {
         let seed = chance.next() ^ UInt64(bitPattern: now) ^ clock.latest.raw
         var constants = ExpressionConstants(
             now: VirtualDate.ms(now), clusterTime: clock.latest, random: RandomNumbers(Generator(seed: seed)))
-        constants.treatsIDLikeServer = rules.treatsIDLikeServer
         if !users.users.isEmpty { constants.userRoles = userRoles(of: running.client) }
         return constants
     }

@@ -8,12 +8,12 @@ extension Cluster {
     ///
     /// - Throws: NamespaceNotFound (26), CommandNotSupported (115), and the errors of the entries' writes.
     mutating func applyOps(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
-        guard rules.hasMemberOplogs, case (.shard(let shard), _) = try processAddressed(request) else {
+        guard case (.shard(let shard), _) = try processAddressed(request) else {
             throw .commandNotSupported("applyOps is not available in this cluster")
         }
         _ = try CommandArguments(request, fields: ["bypassDocumentValidation", "bypassEmptyTsReplacement"])
         guard let entries = request.target.array else { throw .typeMismatch("applyOps must be an array") }
-        for entry in entries where rules.validatesAppliedEntries {
+        for entry in entries {
             guard let fields = entry.document else { throw .typeMismatch("Each entry of applyOps must be an object") }
             guard fields["op"]?.string != nil else { throw CommandError(.noSuchKey, "An entry has no field \"op\"") }
             guard fields["ns"]?.string != nil else { throw .illegalOperation("An entry has no field \"ns\"") }
@@ -54,15 +54,14 @@ extension Cluster {
             var update = BSONValue.document(object)
             // The server takes an update without an _id as operators, never as the new document.
             let hasOperators = !object.contains("_id") && (object["$v"] ?? 1).int64 == 1
-            if operation == .update, hasOperators, rules.validatesAppliedEntries {
+            if operation == .update, hasOperators {
                 var operators = object
                 operators["$v"] = nil
                 guard let name = operators.firstKey else { return }
                 guard name.hasPrefix("$") else { throw .failedToParse("Unknown modifier: \(name)") }
                 update = .document(operators)
             } else if operation == .update, object.contains("$v") {
-                guard rules.appliesOplogDiffs else { throw .unavailable("An update with $v in applyOps") }
-                if rules.validatesAppliedEntries { try OplogDiff.validate(object) }
+                try OplogDiff.validate(object)
                 let old = self[shard].collections[name]?.anyDocument(withID: id)
                 let new = try OplogDiff.apply(object, to: old ?? ["_id": id])
                 // A pipeline is logged as a diff again.

@@ -8,7 +8,7 @@ extension Cluster {
     func checkArbiters(
         _ new: [MemberSettings], over old: [MemberSettings], at node: NodeAddress, in set: SetRef, force: Bool
     ) throws(CommandError) {
-        guard rules.restrictsArbiters, case .shard(let shard) = set else { return }
+        guard case .shard(let shard) = set else { return }
         let line = server(at: node).map { servers.processes[$0].line }
         try requireDefaultWriteConcern(new, over: old, of: shard, isShardServer: isShardServer(node))
         if new.arbiterCount > 1, line?.allowsMultipleArbiters != true {
@@ -46,7 +46,7 @@ extension Cluster {
     /// - Throws: OperationFailed (96) if a new shard's implicit default write concern is `w: 1` and no cluster-wide
     ///   default is set.
     func requireMajorityDefault(ofNewShard shard: ShardID, _ seeds: String) throws(CommandError) {
-        guard rules.restrictsArbiters, self[shard].replicaSet.defaultAcknowledgement != .majority,
+        guard self[shard].replicaSet.defaultAcknowledgement != .majority,
             catalog.settings.concerns?.write == nil
         else { return }
         throw .operationFailed(
@@ -61,7 +61,7 @@ extension Cluster {
         func hasArbiter(_ shard: ShardID) -> Bool {
             self[shard].replicaSet.members.contains { $0.isConfigured && $0.isArbiter }
         }
-        guard rules.restrictsArbiters, let shard = shards.first(where: hasArbiter) else { return nil }
+        guard let shard = shards.first(where: hasArbiter) else { return nil }
         return CommandError(
             .readConcernMajorityNotEnabled, "'prepareTransaction' is not supported for replica sets with arbiters"
         ).inside("from shard \(self[shard].name)").inside("Transaction was aborted")

@@ -34,7 +34,6 @@ struct ConfigurationDocument {
     /// - Parameter host: the host of the process that reads it, which `localhost` stands for.
     /// - Throws: InvalidReplicaSetConfig (93) with the parser's messages.
     init(_ document: BSONDocument, on host: String?, among servers: ServerRegistry) throws(CommandError) {
-        let rules = servers.rules
         let reader = ConfigurationReader("ReplSetConfig", document)
         try reader.refuseOthers(than: Self.fields)
         name = try reader.required("_id", reader.string("_id"))
@@ -53,7 +52,7 @@ struct ConfigurationDocument {
         writeConcernMajorityJournalDefault = try reader.bool("writeConcernMajorityJournalDefault") ?? true
         var entries: [Entry] = []
         for value in try reader.required("members", reader.array("members")) {
-            if value.isNull, rules.readsConfigurationLikeServer { continue }
+            if value.isNull { continue }
             guard let member = value.document else {
                 throw .invalidReplicaSetConfig(
                     "BSON field 'ReplSetConfig.members.\(entries.count)' is the wrong type '\(value.typeName)', "
@@ -69,11 +68,10 @@ struct ConfigurationDocument {
             return entry
         }
         let given = ConfigurationReader("ReplSetConfig.settings", try reader.document("settings") ?? [:])
-        if !rules.readsConfigurationLikeServer { try given.refuseOthers(than: Self.settingsFields) }
         settings = try SetSettings(given)
         replicaSetID = given.document["replicaSetId"]?.objectID
         try checkMembers()
-        if rules.readsConfigurationLikeServer { try checkSettings(given) }
+        try checkSettings(given)
     }
 
     private static func entry(_ document: BSONDocument) throws(CommandError) -> Entry {

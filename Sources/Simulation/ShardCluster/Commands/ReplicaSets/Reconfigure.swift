@@ -14,7 +14,7 @@ extension Cluster {
         if !force { try requireSafePrimary(member, in: set) }
         let parsed = try ConfigurationDocument(document, on: process(of: member, in: set)?.host, among: servers)
         try refuseIgnoredOptions(of: document, action: "reconfig")
-        if document["configsvr"]?.truthy == true, set != .config, rules.readsConfigurationLikeServer {
+        if document["configsvr"]?.truthy == true, set != .config {
             throw .newReplicaSetConfigurationIncompatible(
                 "Nodes being used for config servers must be started with the --configsvr flag")
         }
@@ -162,7 +162,7 @@ extension Cluster {
         let added = new.entries.filter { entry in
             !entry.settings.arbiterOnly && !old.entries.contains { $0.id == entry.id }
         }
-        let changed = Self.changedVoters(new, over: old).subtracting(rules.addsSeveralVoters ? added.map(\.id) : [])
+        let changed = Self.changedVoters(new, over: old).subtracting(added.map(\.id))
         guard changed.count <= 1 else {
             throw .newReplicaSetConfigurationIncompatible(
                 "Non force replica set reconfig can only add or remove at most 1 voting member.")

@@ -32,7 +32,7 @@ extension Cluster {
         }
         var document: BSONDocument = [
             "_id": .string(self[set].name), "version": .integer(configuration.version.number),
-            "term": rules.narrowed(configuration.version.term), "members": .array(members),
+            "term": .integer(configuration.version.term), "members": .array(members),
         ]
         if set == .config { document.append("configsvr", true) }
         document.append("protocolVersion", .int64(1))

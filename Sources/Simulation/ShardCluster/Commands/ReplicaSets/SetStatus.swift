@@ -139,7 +139,7 @@ extension Cluster {
 
     private func appendConfig(_ version: SetConfiguration.Version, to document: inout BSONDocument) {
         document.append("configVersion", .integer(version.number))
-        document.append("configTerm", rules.narrowed(version.term))
+        document.append("configTerm", .integer(version.term))
     }
 
     /// A member's sync source; in an undisturbed set the primary, unless another was chosen.

@@ -42,7 +42,6 @@ extension Cluster {
     ///
     /// - Throws: 5624102 for a default write concern, CommandNotSupported (115) for horizons.
     func refuseIgnoredOptions(of configuration: BSONDocument, action: String) throws(CommandError) {
-        guard rules.readsConfigurationLikeServer else { return }
         for (name, value) in configuration["settings"]?.document?["getLastErrorDefaults"]?.document ?? [:] {
             if name == "w" && value.double == 1 || name == "wtimeout" && !value.truthy { continue }
             throw .location(

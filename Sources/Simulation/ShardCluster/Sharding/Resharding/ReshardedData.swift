@@ -60,9 +60,9 @@ struct ReshardedData {
     /// The documents of each shard after the resharding.
     ///
     /// - Throws: DuplicateKey (11000) if documents with the same `_id` or unique key meet on one shard.
-    func shares(
-        of chunks: ChunkMap, uuid: BSONBinary, rules: ClusterRules
-    ) throws(CommandError) -> [(shard: ShardID, stored: StoredCollection)] {
+    func shares(of chunks: ChunkMap, uuid: BSONBinary) throws(CommandError) -> [(
+        shard: ShardID, stored: StoredCollection
+    )] {
         guard let model = donors.first?.stored else { return [] }
         var shares: [(shard: ShardID, stored: StoredCollection)] = []
         for shard in chunks.shards {
@@ -79,9 +79,7 @@ struct ReshardedData {
                 let payload =
                     chunks.chunks.count == 1
                     ? try donor.stored.everything
-                    : try donor.stored.payload(
-                        of: pattern.keyRange(chunk.range), keyIndex: donor.keyIndex,
-                        skippingDuplicates: rules.copiesMultikeyDocumentsOnce)
+                    : try donor.stored.payload(of: pattern.keyRange(chunk.range), keyIndex: donor.keyIndex)
                 guard payload.totals.count > 0, let place = shares.firstIndex(where: { $0.shard == chunk.shard }) else {
                     continue
                 }

@@ -41,9 +41,8 @@ extension Cluster {
         at points: [KeyBound], of pattern: ShardKeyPattern, zones: [ZoneRange], _ distribution: ShardDistribution
     ) -> ChunkMap {
         let available = distribution.recipients ?? activeShards.filter { !self[$0].isDraining }
-        let recipients = rules.reshardsLikeServer ? distribution.recipients ?? initialOwners : available
+        let recipients = distribution.recipients ?? initialOwners
         let since = clock.tick(at: now)
-        var chunksPerZone: [String: Int] = [:]
         var chunksPerShard = [Int](repeating: 0, count: shards.count)
         var version = ChunkVersion(1, 0)
         var lower = pattern.globalMin
@@ -53,10 +52,7 @@ extension Cluster {
             let zone = zones.zone(containing: range)
             let members = zone.map { zone in available.filter { self[$0].zones.contains(zone) } } ?? []
             let owners = distribution.owner(of: range).map { [$0] } ?? (members.isEmpty ? recipients : members)
-            let inTurn = owners[chunksPerZone[zone ?? "", default: 0] % owners.count]
-            let emptiest = owners.min { chunksPerShard[$0.slot] < chunksPerShard[$1.slot] } ?? inTurn
-            let owner = rules.reshardsLikeServer ? emptiest : inTurn
-            chunksPerZone[zone ?? "", default: 0] += 1
+            let owner = owners.min { chunksPerShard[$0.slot] < chunksPerShard[$1.slot] } ?? owners[0]
             chunksPerShard[owner.slot] += 1
             chunks.append(
                 Chunk(

@@ -12,16 +12,12 @@ extension Cluster {
         _ data: ReshardedData, _ arguments: CommandArguments, zones: [ZoneRange], _ distribution: ShardDistribution
     ) throws(CommandError) -> [KeyBound] {
         let wanted = Int(clamping: try arguments.integer("numInitialChunks") ?? Self.defaultChunks)
-        if rules.reshardsLikeServer, !distribution.ranges.isEmpty { return distribution.bounds }
+        if !distribution.ranges.isEmpty { return distribution.bounds }
         try requireChunkCount(wanted, data)
         var given = zones.flatMap { [$0.range.min, $0.range.max] } + distribution.bounds
         given.removeAll { $0 == data.pattern.globalMin || $0 == data.pattern.globalMax }
         var points = Set(given)
-        if rules.reshardsLikeServer {
-            data.fill(&points, chunks: wanted)
-        } else if given.count < wanted - 1 {
-            points.formUnion(data.pointsBySize(wanted - 1 - given.count, besides: given))
-        }
+        data.fill(&points, chunks: wanted)
         guard points.count >= wanted - 1 else {
             throw .location(
                 4_952_606,
@@ -34,7 +30,7 @@ extension Cluster {
     private func requireChunkCount(_ wanted: Int, _ data: ReshardedData) throws(CommandError) {
         guard wanted >= 0 else { throw .location(28747, "size argument to $sample must not be negative") }
         guard wanted > 0 else { throw .location(4_952_602, "numInitialChunks should be > 0") }
-        let possible = rules.reshardsLikeServer ? min(wanted, data.maxSplitPoints + 1) : wanted
+        let possible = min(wanted, data.maxSplitPoints + 1)
         guard possible <= InitialChunks.maxPerShard * activeShards.count else {
             throw .badValue("numInitialChunks must be at most \(InitialChunks.maxPerShard) for each shard")
         }
@@ -42,7 +38,7 @@ extension Cluster {
 
     /// - Throws: ShardKeyNotFound (61), which on a server the first recipient reports while cloning.
     func requireNoArrays(in data: ReshardedData, for chunks: ChunkMap) throws(CommandError) {
-        guard rules.reshardsLikeServer, try data.hasArrayInKey else { return }
+        guard try data.hasArrayInKey else { return }
         throw ShardKeyPattern.arrayInKey.inside("Executor error during getMore")
             .inside("Recipient shard \(self[chunks.chunks[0].shard].name) reached an unrecoverable error")
     }

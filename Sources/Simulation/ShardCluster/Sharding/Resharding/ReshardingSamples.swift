@@ -44,9 +44,8 @@ extension ReshardedData {
         whole.dividingFullWidth(total.multipliedFullWidth(by: part)).quotient
     }
 
-    /// Keys that divide the documents into parts of similar size, without those in `taken`. Fewer than `count` if there are
-    /// too few different keys.
-    func pointsBySize(_ count: Int, besides taken: [KeyBound]) -> [KeyBound] {
+    /// Keys that divide the documents into parts of similar size. Fewer than `count` if there are too few different keys.
+    func pointsBySize(_ count: Int) -> [KeyBound] {
         var samples: [KeyBound] = []
         let all = max(1, totals.bytes)
         for donor in donors {
@@ -62,7 +61,7 @@ extension ReshardedData {
         samples.sort()
         var points: [KeyBound] = []
         func add(_ point: KeyBound) {
-            guard point > pattern.globalMin, !taken.contains(point), !points.contains(point) else { return }
+            guard point > pattern.globalMin, !points.contains(point) else { return }
             points.append(point)
         }
         for number in 1..<max(2, count + 1) where !samples.isEmpty {

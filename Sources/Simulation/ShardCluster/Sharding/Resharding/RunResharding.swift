@@ -122,7 +122,7 @@ extension Cluster {
         do throws(CommandError) {
             let data = try ReshardedData(donors, keyedBy: resharding.pattern)
             try requireNoArrays(in: data, for: resharding.chunks)
-            shares = try data.shares(of: resharding.chunks, uuid: resharding.uuid, rules: rules)
+            shares = try data.shares(of: resharding.chunks, uuid: resharding.uuid)
         } catch {
             return abort(resharding, error)
         }

@@ -4,12 +4,24 @@ import QueryLanguage
 import ShardCluster
 import Testing
 
+@testable import LabShell
+
 /// mongod and mongos read their options from a YAML file, and reject invalid ones with MongoDB's messages.
 @Suite struct ConfigurationFileTests {
-    private var hosts = BareHosts()
+    private var sandbox = Sandbox(SandboxConfiguration(shards: 0, hosts: ["a-1"]), seed: 1)
+
+    init() { sandbox.configurationParser = ConfigurationYAML.settings }
+
+    private mutating func start(_ line: String) throws -> BSONValue {
+        try sandbox.call("servers.start", ["a-1", .string(line)])
+    }
+
+    private mutating func refusal(_ line: String) -> String? {
+        #expect(throws: CommandError.self) { try start(line) }?.message
+    }
 
     private mutating func write(_ text: String) throws {
-        _ = try hosts.sandbox.call("servers.write", [["a-1"], "/etc/mongod.conf", .string(text)])
+        _ = try sandbox.call("servers.write", [["a-1"], "/etc/mongod.conf", .string(text)])
     }
 
     @Test(arguments: ["-f", "--config"]) mutating func startsWithTheFilesOptions(_ option: String) throws {
@@ -24,16 +36,16 @@ import Testing
             sharding:
               clusterRole: shardsvr
             """)
-        let reply = try hosts.start("a-1", "mongod \(option) /etc/mongod.conf")
+        let reply = try start("mongod \(option) /etc/mongod.conf")
         #expect(reply.document?["process"] == "a-1:27018")
-        let listed = try hosts.sandbox.call("servers.list", []).array?.first?.document
+        let listed = try sandbox.call("servers.list", []).array?.first?.document
         #expect(listed?["set"] == "rsA")
     }
 
     /// An option of the command line has priority over the file.
     @Test mutating func theCommandLineWins() throws {
         try write("net:\n  port: 27018\n")
-        let reply = try hosts.start("a-1", "mongod -f /etc/mongod.conf --port 27020")
+        let reply = try start("mongod -f /etc/mongod.conf --port 27020")
         #expect(reply.document?["process"] == "a-1:27020")
     }
 
@@ -49,13 +61,13 @@ import Testing
     ]) mutating func refusesFilesAsTheProgramDoes(_ text: String, _ expected: String) throws {
         try write(text)
         #expect(
-            hosts.refusal("a-1", "mongod -f /etc/mongod.conf")
+            refusal("mongod -f /etc/mongod.conf")
                 == expected + "\ntry 'mongod --help' for more information")
     }
 
     @Test mutating func refusesAMissingFile() {
         #expect(
-            hosts.refusal("a-1", "mongod -f /none.conf")
+            refusal("mongod -f /none.conf")
                 == "Error opening config file '/none.conf': No such file or directory\n"
                 + "try 'mongod --help' for more information")
     }
