@@ -18,8 +18,8 @@ package final class Attempt: Sendable {
     package let saved: SavedAttempt
     /// Nil if the lab has not changed since the attempt was last open.
     package let change: LabChange?
-    /// The replay done on opening, if the attempt was recorded under an earlier engine behaviour.
-    package let replayed: ReplayOffer?
+    /// Whether this is the first time that it is opened since an earlier release recorded it.
+    let isUpgraded: Bool
     /// Nil unless the attempt stays in an earlier edition, and the learner may move it.
     package let editionOffer: EditionOffer?
     /// Whether it stays in an earlier edition until an instructor regrades it.
@@ -30,12 +30,11 @@ package final class Attempt: Sendable {
     /// Replays the learner's attempt, or begins one; `clock` is the wall time in seconds since 1970.
     ///
     /// If the lab has changed, the attempt continues with the present edition where its results and maximum are the same,
-    /// and otherwise with the edition that was stored. If an earlier behaviour recorded the attempt and its inputs earn
-    /// something else now, it is only opened with `replaying`; without it, the error offers the replay. `watch` sees the
-    /// inputs that are replayed. Without `addsLearner`, the learner must already be stored.
+    /// and otherwise with the edition that was stored. `watch` sees the inputs that are replayed. Without
+    /// `addsLearner`, the learner must already be stored.
     package init(
         _ edition: LabEdition, texts: LogicTexts, identity: SessionIdentity, mode: Mode, store: DataStore,
-        clock: Int64, replaying: Bool = false, addsLearner: Bool = true, opener: Opener = .terminal,
+        clock: Int64, addsLearner: Bool = true, opener: Opener = .terminal,
         scope: AttemptScope? = nil,
         watch: (Session, ReplayEvent) -> Void = { _, _ in }
     ) throws(AttemptError) {
@@ -64,12 +63,12 @@ package final class Attempt: Sendable {
         self.lock = lock
         let lines = try Self.stored { () throws(StoreError) in try store.lines(of: held) }
         if let begun, lines.isEmpty, held.header == header {
-            (self.session, remainingLines, saved, change, replayed) = (begun, [], held, nil, nil)
+            (self.session, remainingLines, saved, change, isUpgraded) = (begun, [], held, nil, false)
             (editionOffer, needsRegrade) = (nil, false)
             return
         }
-        let offer = ReplayOffer(held.header, lines)
-        replayed = offer
+        do { try Replay.refuseNewer(held.header, lines) } catch { throw .replay(error) }
+        isUpgraded = Journal.needsUpgrade(held.header, lines)
         let old =
             held.header.logic == header.logic
             ? nil
@@ -81,14 +80,18 @@ package final class Attempt: Sendable {
         self.change = change
         guard change != .keptOld || old != nil else { throw .logicLost(lab: held.header.lab) }
         let played = change == .keptOld ? old ?? edition : edition
-        if let offer, offer.inputs > 0, !replaying, !played.replays(held.header, lines) { throw .offersReplay(offer) }
         saved =
             change == .adopted || change == .rehashed
             ? try Self.stored { () throws(StoreError) in try store.adopt(header, texts: texts, for: held) } : held
-        remainingLines = offer == nil ? opener.ownLines(of: lines) : []
+        remainingLines = isUpgraded ? [] : opener.ownLines(of: lines)
         let first: [JournalLine] = lines.dropLast(remainingLines.count)
-        var session = try Self.replayed(played, saved.header, first, carrying: offer != nil, clock: clock, watch: watch)
-        if offer != nil, let line = session.journal.lines.last {
+        var session: Session
+        do {
+            session = try Replay.resumed(played, header: saved.header, lines: first, clock: clock, watch: watch)
+        } catch {
+            throw .replay(error)
+        }
+        if isUpgraded, let line = session.journal.lines.last {
             try Self.stored { [saved] () throws(StoreError) in
                 try store.append(line, after: lines.last, to: saved)
             }
@@ -124,22 +127,6 @@ package final class Attempt: Sendable {
         }
     }
 
-    private static func replayed(
-        _ edition: LabEdition, _ header: JournalHeader, _ lines: [JournalLine], carrying: Bool, clock: Int64,
-        watch: (Session, ReplayEvent) -> Void
-    ) throws(AttemptError) -> Session {
-        do {
-            guard carrying else {
-                return try Replay.session(
-                    edition.lab, enhancements: edition.enhancements, header: header, lines: lines, watch: watch)
-            }
-            return try Replay.resumed(
-                edition.lab, enhancements: edition.enhancements, header: header, lines: lines, clock: clock)
-        } catch {
-            throw .replay(error)
-        }
-    }
-
     private static func stored<T>(_ body: () throws(StoreError) -> T) throws(AttemptError) -> T {
         // An interrupted replay has wrong results, which must not be stored.
         guard !StopRequest.current.isRequested else { throw .interrupted }
@@ -169,8 +156,6 @@ package enum AttemptError: Error, Sendable, Hashable, CustomStringConvertible {
     case progress(StoreError)
     case session(SessionError)
     case replay(ReplayError)
-    /// It was recorded under another behaviour of the engine, and continues if it is opened with `replaying`.
-    case offersReplay(ReplayOffer)
     case logicLost(lab: String)
     /// A `StopRequest` ended the replay.
     case interrupted
@@ -183,7 +168,6 @@ package enum AttemptError: Error, Sendable, Hashable, CustomStringConvertible {
             "Cannot replay your saved work: line \(line), \(what). Unless the stored work was edited, this is a bug in shardlab. Please report it with the output of shardlab learners export."
         case .replay(let error):
             "Cannot replay your saved work. \(error)"
-        case .offersReplay(let offer): "\(offer) Nothing has changed yet."
         case .interrupted: "Interrupted. Nothing was changed."
         case .logicLost(let lab):
             "The edition of \(lab) that you started with is missing from the store. Restore a backup, or start over with another --data-dir or --store."

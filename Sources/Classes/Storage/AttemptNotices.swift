@@ -1,13 +1,13 @@
 import LabEngine
+import Wording
 
 extension Attempt {
     /// What a learner has to know about an attempt that is resumed.
     package var notices: [String] {
         var lines: [String] = []
-        let kept = session.unreplayedSteps.map { "\($0.step)" }
-        if let offer = replayed, !kept.isEmpty {
+        if isUpgraded, case let steps = session.divergedSteps.map(String.init), !steps.isEmpty {
             lines.append(
-                "Some sandbox rules have changed since you started. Step \(kept.joined(separator: ", ")) would no longer pass, but still counts as passed. Verifying it requires \(Release.name(withBehaviour: offer.recorded)). \(Release.versionHint)"
+                "Since the upgrade to ShardLab \(Release.version), your inputs in \(inflected("step", for: steps.count)) \(listed(steps)) give a different result. You keep your points, but the sandbox may differ from how you left it."
             )
         }
         switch change {

@@ -34,11 +34,8 @@ package struct Release: Sendable, Hashable {
     /// The name of the release with this behaviour, for messages: "shardlab 0.2.0".
     package static func name(withBehaviour behaviour: Int) -> String {
         if let release = all.last(where: { $0.behaviour == behaviour }) { return "shardlab \(release.version)" }
-        return "\(behaviour > Behaviour.current ? "a newer" : "an older") shardlab (behaviour \(behaviour))"
+        return "an older shardlab (behaviour \(behaviour))"
     }
-
-    /// Follows a message that asks for another release.
-    package static let versionHint = "Run \"shardlab version\" to see which one you have."
 }
 
 extension Lab {

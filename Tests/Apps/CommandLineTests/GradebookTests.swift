@@ -55,7 +55,7 @@ extension CommandLineTests {
             #expect(result.error.contains("shardlab: Skipped, submitted without a name: in/3.submission.\n"))
         }
 
-        @Test("A lower grade in the roster is kept with a warning, and only --raise-grades replaces just that one")
+        @Test("A lower grade in the roster is kept, and only --raise-grades replaces just that one")
         func lowerGrades() throws {
             let shardlab = try shardlab([("Ada", true), ("Emil", false)])
             try shardlab.write(
@@ -64,7 +64,7 @@ extension CommandLineTests {
             for (options, ada, emil) in [([], 4, 9), (["--raise-grades"], 10, 9), (["--overwrite-grades"], 10, 0)] {
                 let result = try shardlab(command + options)
                 #expect(try shardlab.read("new.csv").hasSuffix("Ada,1,A,\(ada)\nEmil,2,A,\(emil)\n"))
-                #expect(result.status == 0 && result.error.contains("--raise-grades") == options.isEmpty)
+                #expect(result.status == 0 && result.output.contains("Kept existing grades") == (emil == 9))
             }
         }
 

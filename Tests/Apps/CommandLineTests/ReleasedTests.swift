@@ -108,6 +108,7 @@ extension CommandLineTests {
                 let place =
                     row["passed"] == row["steps"]
                     ? "Done" : text("passed") == "0" ? "Resumed in step 1" : "Resumed after step \(text("passed"))"
+                #expect(!run.output.contains("Since the upgrade"), "\(run.output)")
                 // The first line is the lab's title.
                 let standing = run.output.split(separator: "\n").dropFirst().first ?? ""
                 #expect(
@@ -164,7 +165,7 @@ extension CommandLineTests {
         }
 
         @Test(
-            "Unfinished work verifies with the same points, before and after it is continued with --replay",
+            "Unfinished work verifies with the same points, before and after it is continued",
             arguments: rotating(every: 2, of: Array(typed.dropLast())) + Array(typed.suffix(1)))
         func unfinished(folder: String) throws {
             let shardlab = try shardlab(folder)
@@ -172,7 +173,7 @@ extension CommandLineTests {
                 let (lab, learner) = (try #require(row["lab"] as? String), try #require(row["learner"] as? String))
                 for _ in 1...2 {
                     #expect(try verified(lab, learner, shardlab)["points"] == row["points"])
-                    _ = try shardlab("run", lab, "--learner", learner, "--replay", "--script", "-", input: "db\n")
+                    _ = try shardlab("run", lab, "--learner", learner, "--script", "-", input: "db\n")
                 }
             }
         }
@@ -187,7 +188,7 @@ extension CommandLineTests {
             #expect(steps?.map { $0["passed"] as? Bool } == [true, true, true])
         }
 
-        @Test("Work that 0.1.0 began and 0.2.0 continued with --replay is accepted")
+        @Test("Work that 0.1.0 began and 0.2.0 continued is accepted")
         func continued() throws {
             let shardlab = try shardlab("0.2.0")
             try copy(file("one-step-continued.submission", of: "0.2.0"), to: ".", of: shardlab)

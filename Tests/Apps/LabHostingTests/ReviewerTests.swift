@@ -60,7 +60,7 @@ struct ReviewerTests {
         #expect(try shop.store.summaries().map(\.attempt) == [saved])
     }
 
-    @Test("A journal that stops replaying is shown up to there")
+    @Test("A journal that stops replaying is shown up to there, and its other inputs are listed")
     func damaged() async throws {
         let shop = try Shop()
         let (saved, facts) = try await work(2, in: shop)
@@ -69,7 +69,8 @@ struct ReviewerTests {
         (line.n, line.input) = (3, .command("db.items.drop()"))
         try shop.store.append(line, after: last, to: saved)
         let review = try await reviewer(shop.store, in: shop.folder).review(saved, for: "staff")
-        #expect(review.live.facts == facts[2] && review.unreplayedInputs == 1)
+        #expect(review.live.facts == facts[2])
+        #expect(review.unreplayedInputs.map(\.text) == ["db.items.drop()"])
     }
 
     @Test("Work of a released version is shown with its points, and stays as it is", arguments: ["0.1.0", "0.2.0"])
@@ -84,7 +85,9 @@ struct ReviewerTests {
         let before = try store.summaries(lab: "scale-out/overview")
         let summary = try #require(before.max { $0.status.points < $1.status.points })
         let review = try await reviewer(store, in: shop.folder).review(summary.attempt, for: "staff")
-        #expect(review.unreplayedInputs == 0 && review.inputs.contains { $0.outcome == .passed })
+        #expect(review.unreplayedInputs.isEmpty && review.inputs.contains { $0.outcome == .passed })
+        #expect(review.inputs.reduce(0) { $0 + $1.addedPoints } == summary.status.points)
+        #expect(review.inputs.contains { !$0.verdicts.isEmpty })
         #expect(review.live.session.points == summary.status.points)
         #expect(try store.summaries(lab: "scale-out/overview") == before)
     }

@@ -97,7 +97,7 @@ struct AttemptTests {
         #expect(try site.host.store.summaries().count == 3)
     }
 
-    @Test("Work of an earlier version that now gives other results is replayed once the learner agrees")
+    @Test("Work of an earlier version that now gives other results opens with its points")
     func replay() async throws {
         let site = try Site()
         let texts = try LabSearchPath(from: site.folder).texts(of: "sample/shop")
@@ -109,9 +109,8 @@ struct AttemptTests {
         try site.host.store.append(
             JournalLine(n: 1, at: 0, clock: 0, input: .check, record: passed), after: nil,
             to: site.host.store.begin(header, texts: texts, clock: 0))
-        #expect(try await site.get(Self.shop).body.contains(#"value="replay""#))
-        let page = try await site.post(Self.shop, ["do": "replay"])
-        #expect(page.status == 200)
+        let page = try await site.get(Self.shop)
+        #expect(page.body.contains("You keep your points"))
         #expect(page.version == "2")
     }
 

@@ -108,6 +108,42 @@ import Testing
         #expect(try grade()?.omissions.count == 1)
         try verify()
         #expect(try grade()?.work?.points == (counts ? 3 : nil))
+
+        // After an upgrade, the inputs give another result.
+        try room.store.write { try $0.execute(sql: "UPDATE attempt SET behaviour = 22") }
+        try room.store.write { try $0.execute(sql: "UPDATE line SET json = replace(json, 'insertOne', 'findOne')") }
+        for _ in 1...2 { try verify() }
+        #expect(try classes.checks(in: labClass.id).values.first?.problem != nil)
+        #expect(try grade()?.work?.points == (counts ? 3 : nil))
+    }
+
+    @Test func anUnconfirmedUploadCountsOnlyByADecision() throws {
+        let home = try Classroom()
+        try home.play(person.learner)
+        try home.store.write { try $0.execute(sql: "UPDATE attempt SET behaviour = 22") }
+        try home.store.write { try $0.execute(sql: "UPDATE line SET json = replace(json, 'insertOne', 'findOne')") }
+        var lenient = self
+        lenient.labClass.countsHomeWork = true
+        let file = try upload(home.prepare(person.learner).text)
+        #expect(file.result?.problem?.contains("step 1 claims 3 points, but its replay earns 0") == true)
+        try verify()
+        #expect(try lenient.grade()?.work == nil)
+        try classes.setDecision(true, of: file)
+        #expect(try lenient.grade()?.work?.points == 3)
+    }
+
+    @Test func oneAttemptCountsForNeitherOfTwoLearnersUntilOneFileIsExcluded() throws {
+        let home = try Classroom()
+        try home.play(SessionIdentity.unnamed)
+        _ = try classes.addMember(named: "Learner 08", to: labClass.id, clock: 0)
+        var lenient = self
+        lenient.labClass.countsHomeWork = true
+        _ = try upload(home.prepare("Learner 07").text)
+        #expect(try lenient.grade()?.work?.points == 3)
+        let copy = try upload(home.prepare("Learner 08").text)
+        #expect(try lenient.grades().rows.map { $0.grades["t/base"]?.work?.points } == [nil, nil])
+        try classes.setDecision(false, of: copy)
+        #expect(try lenient.grades().rows.map { $0.grades["t/base"]?.work?.points } == [3, nil])
     }
 
     @Test(arguments: [

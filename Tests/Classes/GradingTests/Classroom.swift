@@ -69,7 +69,7 @@ final class Classroom {
 
     func verify(_ name: String = "in", due: String? = nil) throws -> [VerifiedFile] {
         let graded = Grader.inProcess(GradingEditions(library: library)).grade(try SubmittedFile.find([path(name)]))
-        return VerifiedBatch(graded, deadlines: try Deadlines(due: due.map { [$0] } ?? [])).results
+        return VerifiedBatch(graded, rules: VerifyRules(deadlines: try Deadlines(due: due.map { [$0] } ?? []))).results
     }
 }
 

@@ -74,6 +74,7 @@ struct DueDateTests {
         try room.submit("Bo")
         let deadlines = try Deadlines(due: ["t/bsae=2026-10-01"], extensions: ["Boo=2026-10-02"])
         #expect(
-            try VerifiedBatch(room.verify(), deadlines: deadlines).remarks.last?.hasSuffix(": t/bsae; Boo.") == true)
+            try VerifiedBatch(room.verify(), rules: VerifyRules(deadlines: deadlines)).remarks.last?.hasSuffix(
+                ": t/bsae; Boo.") == true)
     }
 }

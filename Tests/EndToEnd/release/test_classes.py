@@ -47,7 +47,8 @@ EMPTY_EXAMS = {"0.11.0": {("Learner C", "dairy/exam")}, "0.12.0": {("Learner D",
 EMPTY_EXAMS["0.13.0"] = EMPTY_EXAMS["0.12.0"]
 # The fixtures for files that only some releases recorded.
 OPTIONAL_FILES = {
-    "unfinished": "unfinished.json", "mistakes": "mistakes.json", "skills": "skills.json", "downloads": "files.json"}
+    "unfinished": "unfinished.json", "mistakes": "mistakes.json", "skills": "skills.json", "downloads": "files.json",
+    "written": "written.json", "codes": "codes.json"}
 
 
 def level(test, version, database, oldest):
@@ -96,6 +97,16 @@ def skills(folder):
 @pytest.fixture
 def downloads(folder):
     return recorded(folder, "files.json")
+
+
+@pytest.fixture
+def written(folder):
+    return recorded(folder, "written.json")
+
+
+@pytest.fixture
+def codes(folder):
+    return recorded(folder, "codes.json")
 
 
 def folders_up_to(folder):
@@ -250,13 +261,36 @@ def test_unfinished_attempts_continue(program, store, server, folder):
     for row in unfinished:
         learner = signed_in(server, folder, row["learner"])
         path = f"/labs/{row['lab']}?" + urlencode({key: row[key] for key in ("mode", "course") if row[key]})
+        assert "Since the upgrade" not in learner.get(path), row
         send(learner, path, "6 * 7")
     after = program.json("progress", *store)
     expected = [(row["points"], row["passed"], row["inputs"] + (row in unfinished)) for row in before]
     assert [(row["points"], row["passed"], row["inputs"]) for row in after] == expected
 
 
+def start_exams(server, folder):
+    """A replaced start code is refused, and the current one starts the exam."""
+    for entry in recorded(folder, "codes.json") if (folder / "codes.json").exists() else []:
+        if "learner" in entry:
+            learner, path = signed_in(server, folder, entry["learner"]), f"/labs/{entry['lab']}/assignment"
+            assert learner.post(path, {"do": "start", "code": entry["replaced"]}, status=None).status != 303
+            learner.post(path, {"do": "start", "code": entry["code"]})
+
+
+def test_exams_keep_their_start_codes(server, folder, codes):
+    for entry in codes:
+        assert entry["code"] in signed_in(server, folder, "(administrator)").get(f"/classes/1/start-code/{entry['lab']}")
+
+
+def test_written_answers_and_their_comments_remain(server, folder, written):
+    for entry in written:
+        assert entry["text"] in signed_in(server, folder, "(administrator)").get(f"/classes/1/answers/{entry['lab']}")
+        assignment = signed_in(server, folder, entry["learner"]).get(f"/labs/{entry['lab']}/assignment")
+        assert entry.get("comment", "") in assignment
+
+
 def test_drafts_remain_and_further_inputs_earn_the_same_points(program, store, server, folder, unfinished):
+    start_exams(server, folder)
     expected = {}
     for entry in unfinished:
         learner, path = signed_in(server, folder, entry["learner"]), f"/labs/{entry['lab']}"

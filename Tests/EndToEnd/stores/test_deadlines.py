@@ -6,7 +6,7 @@ from support.waiting import eventually
 from support.writing import LAB, SOLUTION
 
 
-def test_unchecked_tasks_count_on_request(program):
+def test_unchecked_tasks_count_at_the_deadline(program):
     (program.folder / "labs/shop").mkdir(parents=True)
     (program.folder / "labs/shop/first.md").write_text(LAB)
     learner = ["shop/first", "--learner", "Learner 07", "--data-dir", "data"]
@@ -24,8 +24,6 @@ def test_unchecked_tasks_count_on_request(program):
     early, done, checked = play("1 + 1"), play(SOLUTION), play(":check")
     program.output("submit", *learner)
     [file] = program.folder.glob("*.submission")
-    assert points(file, "--due", done) == [0]
-    assert [points(file, "--count-unchecked", "--due", due) for due in (early, done, checked)] == [[0], [4], [4]]
-    assert points("data", "--count-unchecked", "--due", early, "--extension", f"Learner 07={done}") == [4]
-    assert "Learner 07,4" in program.output("verify", file, "--count-unchecked", "--due", done, "--csv", "-")
-    assert "requires --due" in program.run("verify", file, "--count-unchecked").stderr
+    assert [points(file, "--due", due) for due in (early, done, checked)] == [[0], [4], [4]]
+    assert points("data", "--due", early, "--extension", f"Learner 07={done}") == [4]
+    assert "Learner 07,4" in program.output("verify", file, "--due", done, "--csv", "-")

@@ -8,8 +8,6 @@ import Synchronization
 extension HostedAttempt {
     enum Opening: Equatable {
         case current
-        /// Also consents to replaying work that was recorded under an earlier engine behaviour.
-        case replaying
         /// With the identity of the new attempt, if it is stored.
         case startingOver(SessionIdentity?)
         case resuming(Int64)
@@ -19,7 +17,7 @@ extension HostedAttempt {
         var isSwitch: Bool {
             switch self {
             case .startingOver, .resuming: true
-            case .current, .replaying, .movingToNewEdition: false
+            case .current, .movingToNewEdition: false
             }
         }
     }
@@ -148,7 +146,7 @@ extension HostedAttempt {
         do throws(AttemptError) {
             attempt = try Attempt(
                 lab.edition, texts: lab.texts, identity: identity, mode: key.mode, store: host.store,
-                clock: WallTime.now(), replaying: opening == .replaying, addsLearner: host.addsLearners,
+                clock: WallTime.now(), addsLearner: host.addsLearners,
                 opener: .server(replayingLast: [Exchange].maxCount), scope: key.scope
             ) { session, event in exchanges.record(event, in: session) }
         } catch {

@@ -20,15 +20,15 @@ package struct HostedAttempt: Sendable {
 
     // MARK: Reading
 
-    /// The current state. `replaying` consents to replaying work that was recorded under an earlier engine behaviour.
-    package func view(replaying: Bool = false) async throws(HostingError) -> View {
+    /// The current state.
+    package func view() async throws(HostingError) -> View {
         if !slot.lock.tryAcquire() {
             if let view = try await viewWithoutLock() { return view }
             try await acquireLock()
         }
         defer { slot.lock.release() }
         let comparison: Comparison = try await compareWithStore()
-        let live: LiveAttempt = try await current(replaying ? .replaying : .current, after: comparison)
+        let live: LiveAttempt = try await current(.current, after: comparison)
         return View(live: live, running: comparison.running(after: live))
     }
 

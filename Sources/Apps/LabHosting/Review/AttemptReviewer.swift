@@ -9,8 +9,8 @@ package struct AttemptReview: Sendable {
     package let live: LiveAttempt
     /// All inputs that can be replayed, including those after the one that is shown.
     package let inputs: [ReviewedInput]
-    /// How many further inputs this version cannot replay.
-    package let unreplayedInputs: Int
+    /// The further inputs, which this version cannot replay.
+    package let unreplayedInputs: [ReviewedInput]
 
     /// The number of the input that is shown; 0 before the first.
     package var position: Int { live.session.journal.lines.count }
@@ -64,7 +64,9 @@ package final class AttemptReviewer: Sendable {
                 try cached.flatMap { $0.isContinued(by: attempt.header, lines) ? $0 : nil }
                 ?? SteppedReplay(edition(of: attempt.header, in: labs), header: attempt.header, maxBytes: maxBytes)
             let live = try replay.attempt(at: position ?? lines.count, of: lines)
-            let rest = lines.count - replay.inputs.count
+            let rest = lines.indices.dropFirst(replay.inputs.count).map { index in
+                ReviewedInput(lines[index], after: lines[..<index].last)
+            }
             return (AttemptReview(live: live, inputs: replay.inputs, unreplayedInputs: rest), replay)
         } catch let error as ReplayError {
             throw HostingError.attempt(.replay(error))

@@ -1,4 +1,4 @@
-import LabEngine
+package import LabEngine
 
 /// An input of a stored attempt, as a list of inputs shows it.
 package struct ReviewedInput: Sendable, Hashable {
@@ -13,41 +13,69 @@ package struct ReviewedInput: Sendable, Hashable {
     /// When it arrived, in seconds since 1970.
     package let clock: Int64?
     /// The beginning of the input.
-    package let text: String
+    package private(set) var text: String
     package let isExternal: Bool
     /// Nil if nothing notable happened.
-    package let outcome: Outcome?
-    let mistakes: [MadeMistake]
+    package private(set) var outcome: Outcome?
+    /// How the input changed the recorded points.
+    package let addedPoints: Int
+    /// The recorded verdicts of a check; empty if the replay shows the same.
+    package private(set) var verdicts: [RecordedVerdict]
+    private(set) var mistakes: [MadeMistake] = []
     /// The keys of its mistakes, and of the failures that the lab asks for.
-    let failures: [UInt32]
+    private(set) var failures: [UInt32] = []
 
     private static let maxLength = 200
 
-    init(_ line: JournalLine, _ exchange: Exchange, in session: Session) {
+    /// The input as its journal records it, without a replay.
+    init(_ line: JournalLine, after previous: JournalLine?) {
+        (number, step, clock) = (line.n, line.record.step, line.clock)
+        text = Self.shortened(line.input.line())
+        isExternal = line.input.isExternal
+        addedPoints = line.record.points &- (previous?.record.points ?? 0)
+        verdicts = line.record.verdicts ?? []
+        outcome = Self.outcome(of: line, after: previous)
+    }
+
+    /// - Parameter isFromEarlierRelease: Whether the replay may differ from the record, which then takes precedence.
+    init(
+        _ line: JournalLine, after previous: JournalLine?, _ exchange: Exchange, in session: Session,
+        isFromEarlierRelease: Bool
+    ) {
+        self.init(line, after: previous)
         mistakes = session.mistakes(in: exchange.effects)
         failures = session.mistakes(in: exchange.effects, includesLesson: true).map(\.key)
-        (number, step, clock) = (line.n, line.record.step, line.clock)
-        text = String(String.UnicodeScalarView(exchange.command.unicodeScalars.prefix(Self.maxLength)))
-        isExternal = exchange.isExternal
-        let outcomes = exchange.effects.compactMap(Self.outcome)
-        // An input that was refused under an earlier behaviour is not run again, and has no effects.
-        let refusal: Outcome? = line.record.refused == true ? .error : nil
-        outcome =
-            outcomes.contains(.passed) ? .passed : outcomes.contains(.gaveUp) ? .gaveUp : outcomes.first ?? refusal
+        text = Self.shortened(exchange.command)
+        if !isFromEarlierRelease { verdicts = [] }
+        if outcome == nil, line.record.verdicts == nil {
+            outcome = exchange.effects.lazy.compactMap(Self.outcome).first
+        }
+    }
+
+    private static func shortened(_ text: String) -> String {
+        String(String.UnicodeScalarView(text.unicodeScalars.prefix(maxLength)))
+    }
+
+    private static func outcome(of line: JournalLine, after previous: JournalLine?) -> Outcome? {
+        let record = line.record
+        if record.passed > previous?.record.passed ?? 0 { return .passed }
+        if record.gaveUp == true { return .gaveUp }
+        if record.refused == true { return .error }
+        if record.verdicts?.contains(where: { !$0.holds && $0.part != .goal }) == true { return .failedCheck }
+        return switch line.input {
+        case .hint: .hint
+        case .reveal: .revealedBlank
+        case .solution: .solution
+        default: nil
+        }
     }
 
     private static func outcome(of effect: Effect) -> Outcome? {
         switch effect {
         case .error, .failed, .refused, .broken, .scenarioChanged: .error
         case .answered(_, let isCorrect, _): isCorrect == false ? .wrongAnswer : nil
-        case .verdicts(let verdicts): verdicts.allSatisfy { $0.holds || $0.part == .goal } ? nil : .failedCheck
         case .exercised(let result): result.isCorrect ? nil : .wrongAnswer
-        case .hint: .hint
-        case .revealed: .revealedBlank
-        case .solution: .solution
-        case .passed: .passed
-        case .gaveUp: .gaveUp
-        case .output, .echo, .points, .filled, .undone, .entered, .finished, .settled, .tried: nil
+        default: nil
         }
     }
 }

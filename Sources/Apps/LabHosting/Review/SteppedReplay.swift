@@ -67,11 +67,15 @@ struct SteppedReplay: Sendable {
         // Keeping a checkpoint copies the journal, so most inputs get none.
         let stride = max((target - current.position) / (Self.maxCheckpoints / 2), 1)
         for line in lines[current.position..<target] {
+            let isFromEarlierRelease = current.cursor.isInEarlierRelease
             let effects = try current.cursor.play(line)
             playedLines += 1
             current.exchanges.record(.done(line, effects), in: current.cursor.session)
             if line.n > inputs.count, let exchange = current.exchanges.last {
-                inputs.append(ReviewedInput(line, exchange, in: current.cursor.session))
+                inputs.append(
+                    ReviewedInput(
+                        line, after: lastLine, exchange, in: current.cursor.session,
+                        isFromEarlierRelease: isFromEarlierRelease))
                 lastLine = line
             }
             if line.n % stride == 0 || target - line.n < Self.recentCheckpoints { keep(current) }

@@ -1,10 +1,9 @@
 import LabEngine
 import LabFormat
-import LabViews
 import Storage
 import SystemIO
 
-/// Opens a learner's attempt. If it was recorded under another engine behaviour, a replay is offered.
+/// Opens a learner's attempt.
 struct AttemptOpening {
     let edition: LabEdition
     let texts: LogicTexts
@@ -15,53 +14,26 @@ struct AttemptOpening {
     /// Whether the session is interactive, so that the learner can be prompted.
     let canAsk: Bool
 
-    /// Nil if the learner declines the replay; the stored work is then unchanged.
-    ///
     /// - Parameter moving: Whether to accept the offer of a new edition without asking.
-    func attempt(replaying: Bool, moving: Bool) throws -> Attempt? {
+    func attempt(moving: Bool) throws -> Attempt {
         // Leaving this block releases the attempt's lock before it is opened again.
         do {
-            let opened: Attempt? = try attempt(replaying: replaying)
-            guard let offer = opened?.editionOffer else { return opened }
+            let opened = try attempt()
+            guard let offer = opened.editionOffer else { return opened }
             guard try moving || canAsk && Console.confirm("\(offer) Move your work there?") else { return opened }
             try offer.accept(in: store)
         }
-        return try attempt(replaying: replaying)
+        return try attempt()
     }
 
-    func attempt(replaying: Bool) throws -> Attempt? {
+    func attempt() throws -> Attempt {
         do {
-            return try open(replaying: replaying)
+            return try Attempt(
+                edition, texts: texts, identity: identity, mode: mode, store: store, clock: WallTime.now(), scope: scope
+            )
         } catch {
-            guard case .offersReplay(let offer) = error else { throw problem(error) }
-            guard canAsk else {
-                throw PlainError("\(error.description) Add --replay to continue.")
-            }
-            guard try accepts(offer) else {
-                try Console.print("Nothing was changed. Run the same command to be asked again.")
-                return nil
-            }
+            throw PlainError(error.description, kind: error.isInternalError ? .bug : .invalidInput)
         }
-        do {
-            return try open(replaying: true)
-        } catch {
-            throw problem(error)
-        }
-    }
-
-    private func problem(_ error: AttemptError) -> PlainError {
-        PlainError(error.description, kind: error.isInternalError ? .bug : .invalidInput)
-    }
-
-    private func open(replaying: Bool) throws(AttemptError) -> Attempt {
-        try Attempt(
-            edition, texts: texts, identity: identity, mode: mode, store: store, clock: WallTime.now(),
-            replaying: replaying, scope: scope)
-    }
-
-    private func accepts(_ offer: ReplayOffer) throws -> Bool {
-        try Console.print(TerminalText.clean(offer.description))
-        return try Console.confirm("Replay it and continue?")
     }
 }
 

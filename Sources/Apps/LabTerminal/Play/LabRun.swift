@@ -28,8 +28,6 @@ package struct LabRun {
     /// The number of an earlier attempt to return to.
     package var attempt: Int?
     package var startsAgain = false
-    /// Whether work that another version recorded is replayed without asking.
-    package var replays = false
     /// Whether the offer of a new edition is accepted without asking.
     package var movesToNewEdition = false
     /// The name or join code of the class whose assignment is opened.
@@ -100,7 +98,7 @@ package struct LabRun {
         let opening = AttemptOpening(
             edition: edition, texts: texts, identity: identity, mode: mode, store: store, scope: assignment.scope,
             canAsk: player.isTyped)
-        guard let attempt = try opening.attempt(replaying: replays, moving: movesToNewEdition) else { return .success }
+        let attempt = try opening.attempt(moving: movesToNewEdition)
         var session = PersistedSession(attempt)
         let rules: [String] = try assignment.apply(to: &session)
         let offer: [String] = attempt.editionOffer.map { ["\($0) Add --new-edition to move your work there."] } ?? []

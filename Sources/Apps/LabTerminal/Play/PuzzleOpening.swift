@@ -42,7 +42,7 @@ struct PuzzleOpening {
                 edition: edition, texts: texts, identity: identity, mode: mode, store: store, scope: assignment.scope,
                 canAsk: canAsk)
             let isFirst = identity.seed == first.session.identity.seed
-            guard let attempt = isFirst ? first : try opening.attempt(replaying: false) else { return nil }
+            let attempt = isFirst ? first : try opening.attempt()
             var session = PersistedSession(attempt)
             let rules = try assignment.apply(to: &session)
             return (session, try progress(in: assignment.scope) + rules + attempt.notices)

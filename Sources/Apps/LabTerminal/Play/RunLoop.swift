@@ -12,8 +12,8 @@ import Wording
 
 /// The loop of a session at a terminal or in a script: reads a line, handles it, shows its effects.
 struct RunLoop {
-    /// Opens another case of a puzzle, with the lines to show before it. Nil if the learner declines.
-    typealias CaseOpener = (_ current: Session) throws -> (session: PersistedSession, notice: [String])?
+    /// Opens another case of a puzzle, with the lines to show before it.
+    typealias CaseOpener = (_ current: Session) throws -> (session: PersistedSession, notice: [String])
 
     let persisted: SharedSession
     let library: LabSearchPath
@@ -202,11 +202,10 @@ struct RunLoop {
 
     private mutating func continueWithAnotherCase() throws {
         guard let openAnotherCase else { return try refuse(InputLimits.noOtherCase) }
-        let opened: (session: PersistedSession, notice: [String])?
+        let opened: (session: PersistedSession, notice: [String])
         do { opened = try openAnotherCase(persisted.session) } catch {
             return try refuse((error as? any UserError)?.message ?? "\(error)")
         }
-        guard let opened else { return }
         persisted.replace(with: opened.session)
         limits = opened.session.limits
         held = CompletedParts.titles(in: opened.session.session)

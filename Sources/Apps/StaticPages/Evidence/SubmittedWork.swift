@@ -69,10 +69,6 @@ struct SubmittedWork {
 extension ReplayError {
     /// How many lines can be replayed; nil where the cause is not a line.
     fileprivate var validLines: Int? {
-        switch self {
-        case .differs(let line, _), .notCarriedOver(let line, _): max(line - 1, 0)
-        case .continuesElsewhere(let lines, _, _, _, _): lines
-        default: nil
-        }
+        if case .differs(let line, _) = self { max(line - 1, 0) } else { nil }
     }
 }

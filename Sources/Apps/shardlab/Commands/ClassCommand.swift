@@ -37,7 +37,7 @@ struct ClassCommand: ParsableCommand {
         report.notStarted = try source.notStarted(batch, roster: roster)
         for remark in source.remarks { Console.printCleanError(remark) }
         if json { return try Console.printJSON(report) }
-        guard !report.work.isEmpty || batch.refused.isEmpty && report.notStarted?.isEmpty == false else {
+        guard !report.work.isEmpty || batch.ungraded.isEmpty && report.notStarted?.isEmpty == false else {
             throw PlainError(
                 "No accepted submissions found in \(work.paths). Run shardlab verify for details.")
         }

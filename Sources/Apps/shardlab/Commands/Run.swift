@@ -63,12 +63,6 @@ struct Run: ParsableCommand {
 
     @Flag(
         help:
-            "Replay and continue work that another version of shardlab recorded. Passed steps stay passed."
-    )
-    var replay = false
-
-    @Flag(
-        help:
             "If the lab has changed, move your work to its new edition, unless that costs points. Not for work in a class."
     )
     var newEdition = false
@@ -98,7 +92,6 @@ struct Run: ParsableCommand {
         run.step = step
         run.attempt = attempt
         run.startsAgain = again
-        run.replays = replay
         run.movesToNewEdition = newEdition
         run.className = className
         try checkCombination(in: run.mode, isStored: run.isStored)

@@ -15,7 +15,8 @@ struct Verify: ParsableCommand {
             learner's copy, and its verdict names the lab's file. Edits to a lab's text do not affect grading. For \
             work on an older edition of a lab, pass that edition's folder with --labs.
 
-            Exits with 1 if a submission is refused, and with 2 if a file cannot be read or there are no submissions.
+            A grade that is in doubt is not written. Exits with 1 if there is one, or if a submission is refused, and \
+            with 2 if a file cannot be read or there are no submissions.
             """)
 
     @OptionGroup var work: WorkOptions
@@ -63,8 +64,11 @@ struct Verify: ParsableCommand {
             valueName: "[lab=]date"))
     var due: [String] = []
 
-    @Flag(help: "With --due, also count tasks that were done in time but not checked, as a class does.")
-    var countUnchecked = false
+    @Option(
+        help: ArgumentHelp(
+            "Count a file that is in doubt, with the points that it claims. For a store, name the learner. Repeatable.",
+            valueName: "file"), completion: .file())
+    var accept: [String] = []
 
     @Option(
         name: .customLong("extension"),
@@ -77,7 +81,6 @@ struct Verify: ParsableCommand {
     func validate() throws {
         if json, csv == "-" { throw ValidationError("--json cannot be used with --csv -. Pass a file to --csv.") }
         if spreadsheet, rosterFile != nil { throw ValidationError("--spreadsheet cannot be used with --roster.") }
-        if countUnchecked, due.isEmpty { throw ValidationError("--count-unchecked requires --due.") }
         let others = [
             ("--roster", rosterFile != nil), ("--max-points", !maxPoints.isEmpty), ("--spreadsheet", spreadsheet),
         ]
@@ -93,8 +96,7 @@ struct Verify: ParsableCommand {
     }
 
     func run() throws {
-        var deadlines = try Deadlines(due: due, extensions: extensions)
-        deadlines.countsUnchecked = countUnchecked
+        let rules = VerifyRules(deadlines: try Deadlines(due: due, extensions: extensions), lab: lab, accepted: accept)
         let roster = try rosterFile.map { try Roster(path: $0) }
         let options = try GradebookOptions(
             columns: column, maxPoints: maxPoints, matches: match, overwritesGrades: overwriteGrades,
@@ -108,19 +110,22 @@ struct Verify: ParsableCommand {
         let file = try csv.flatMap {
             $0 == "-" ? nil : try GradebookFile($0, classList: rosterFile, files: source.inputs)
         }
-        let batch = try work.verify(source, in: library, deadlines: deadlines, lab: lab)
+        var batch = try work.verify(source, in: library, by: rules)
+        try batch.findDoubts(roster: roster, options: options)
         if json { try Console.printJSON(batch.results) }
-        try show((csv == "-" ? batch.refused : json ? [] : batch.results).map(\.line) + source.remarks + batch.remarks)
+        let listed = csv == "-" ? batch.ungraded : batch.results
+        try show((json ? [] : listed.map(\.line)) + source.remarks + batch.remarks)
         if !json, csv != "-" { try show(batch.grades?.map(\.line) ?? []) }
         if batch.results.isEmpty { throw PlainError("No submissions found in \(work.paths).") }
+        var isComplete = batch.ungraded.isEmpty
         if csv != nil {
             let export = try source.export(batch, roster: roster, options: options)
             if let file { try file.write(export.csv) } else { try Console.write(export.csv) }
             try show(export.remarks + (file == nil ? [] : export.encodingAdvice))
-            if let warning = export.warning { Console.warn(warning) }
+            if export.needsMatches { isComplete = false }
         }
         if batch.results.contains(where: \.isUnreadable) { throw ExitStatus.usageError }
-        if !batch.refused.isEmpty { throw ExitStatus.failed }
+        if !isComplete { throw ExitStatus.failed }
     }
 
     /// Prints to standard error if standard output is meant for a program.

@@ -88,14 +88,13 @@ struct WorkOptions: ParsableArguments {
 
     /// Replays in worker processes, and shows the progress if standard error is a terminal.
     func verify(
-        _ source: any WorkSource, in library: LabSearchPath, deadlines: Deadlines = Deadlines(), lab: String? = nil
+        _ source: any WorkSource, in library: LabSearchPath, by rules: VerifyRules = VerifyRules()
     ) throws -> VerifiedBatch {
         let grader = Grader.workers(try workerCommand(library))
         let done = Mutex(0)
         let text = { @Sendable in "\(done.withLock { $0 }) of \(source.count) files verified" }
         return try ProgressLine.during(text, isShown: TerminalFacts.canRedrawErrors) {
-            try source.verify(with: grader, deadlines: deadlines, lab: lab) {
-                count in
+            try source.verify(with: grader, by: rules) { count in
                 done.withLock { $0 = max($0, count) }
             }
         }

@@ -130,7 +130,8 @@ package final class CourseRules: Sendable {
             matches = result
         } else {
             let lines = try store.lines(of: attempt)
-            matches = known.editions(attempt.header).contains { $0.edition.replays(attempt.header, lines) }
+            let played = try store.texts(logic: attempt.header.logic)?.edition
+            matches = known.editions(attempt.header).contains { $0.edition.grades(like: played, attempt.header, lines) }
         }
         // An interrupted replay proves nothing.
         if !StopRequest.current.isRequested { replays.withLock { $0[attempt.id] = (summary.status.lines, matches) } }

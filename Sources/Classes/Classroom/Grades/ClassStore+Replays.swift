@@ -8,8 +8,11 @@ package struct AttemptCheck: Sendable, Hashable, Codable {
     package let points: Int
     /// Nil if the replay gave the recorded results.
     package let problem: String?
+    /// The points at the last replay that had no problem. They stay valid, whatever later replays find.
+    package let verifiedPoints: Int?
 
-    package init(inputs: Int, points: Int, problem: String?) {
+    package init(inputs: Int, points: Int, problem: String?, verifiedPoints: Int? = nil) {
+        self.verifiedPoints = problem == nil ? points : verifiedPoints
         (self.inputs, self.points, self.problem) = (inputs, points, problem)
     }
 }
@@ -33,12 +36,12 @@ extension ClassStore {
         try progress.read { db in
             var checks: [Int64: AttemptCheck] = [:]
             let query =
-                "SELECT attempt, inputs, points, problem FROM attempt_check WHERE class = ? AND inputs IS NOT NULL"
-                + " AND \(db.dialect.isAmong("attempt", attempts))"
+                "SELECT attempt, inputs, points, problem, verified_points FROM attempt_check"
+                + " WHERE class = ? AND inputs IS NOT NULL AND \(db.dialect.isAmong("attempt", attempts))"
             for row in try Row.fetchAll(db, sql: query, arguments: [classID]) {
                 checks[try row.decode(atIndex: 0)] = AttemptCheck(
                     inputs: try row.decode(atIndex: 1), points: try row.decode(atIndex: 2),
-                    problem: try row.decode(atIndex: 3))
+                    problem: try row.decode(atIndex: 3), verifiedPoints: try row.decode(atIndex: 4))
             }
             return checks
         }
@@ -68,10 +71,12 @@ extension ClassStore {
         try progress.write { db in
             try db.execute(
                 sql: """
-                    UPDATE attempt_check SET is_pending = FALSE, inputs = ?, points = ?, problem = ?, fingerprint = ?
+                    UPDATE attempt_check SET is_pending = FALSE, fingerprint = ?,
+                        verified_points = CASE WHEN problem IS NULL THEN points ELSE verified_points END,
+                        inputs = ?, points = ?, problem = ?
                     WHERE class = ? AND attempt = ?
                     """,
-                arguments: [check?.inputs, check?.points, check?.problem, fingerprint, classID, id])
+                arguments: [fingerprint, check?.inputs, check?.points, check?.problem, classID, id])
             try DataStore.recordGradeChange(in: classID, db)
         }
     }

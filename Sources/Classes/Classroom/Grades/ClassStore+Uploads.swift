@@ -76,11 +76,11 @@ extension ClassStore {
         try progress.write { db in
             try db.execute(
                 sql: """
-                    UPDATE upload SET is_pending = FALSE, result = ?, fingerprint = ?, person = COALESCE(
+                    UPDATE upload SET is_pending = FALSE, result = ?, origin = ?, fingerprint = ?, person = COALESCE(
                         person, (SELECT person FROM member WHERE member.class = upload.class AND member.person = ?))
                     WHERE id = ?
                     """,
-                arguments: [try JSONLine.encode(result), fingerprint, person, upload.id])
+                arguments: [try JSONLine.encode(result), result.origin, fingerprint, person, upload.id])
             try Self.recordGradeChange(by: upload, db)
         }
     }

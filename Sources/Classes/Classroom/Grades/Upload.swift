@@ -20,8 +20,14 @@ package struct Upload: Sendable, Hashable {
     package let result: UploadResult?
     /// See `MemberAttempt.sharedAnswers`.
     package let sharesAnswers: Bool
+    /// Whether another learner has a file with the same attempt that is not excluded.
+    private let isCopy: Bool
 
-    static let columns = "id, person, file_name, uploaded, counts, is_pending, result, shares_answers"
+    static let columns = """
+        id, person, file_name, uploaded, counts, is_pending, result, shares_answers, EXISTS (
+            SELECT 1 FROM upload other WHERE other.class = upload.class AND other.origin = upload.origin
+            AND other.person <> upload.person AND other.counts IS NOT FALSE) AS is_copy
+        """
 
     init(_ row: Row) throws {
         id = try row.decode(forColumn: "id")
@@ -31,6 +37,7 @@ package struct Upload: Sendable, Hashable {
         decision = try row.decode(forColumn: "counts")
         isPending = try row.decode(forColumn: "is_pending")
         sharesAnswers = try row.decode(forColumn: "shares_answers")
+        isCopy = try row.decode(forColumn: "is_copy")
         result = try row.decode(String?.self, forColumn: "result").map {
             try JSONLine.decode(UploadResult.self, from: $0)
         }
@@ -41,8 +48,21 @@ package struct Upload: Sendable, Hashable {
         decision ?? (!needsDecision(attempt, in: schedule) && (schedule.labClass.countsHomeWork || !attempt.isFromHome))
     }
 
-    /// Whether the attempt may have broken the rules of its assignment, which nothing enforces outside the class.
+    /// Why its points cannot be trusted without a decision; nil if they can.
+    package func doubt(in schedule: Schedule) -> String? {
+        if isCopy { return "Another learner has handed in the same attempt." }
+        switch result?.doubt {
+        case .unconfirmed: return result?.problem
+        case .clock where result?.lab.flatMap({ schedule.deadline(of: $0, for: person ?? 0) }) != nil:
+            return "The due date cannot be applied, because its times are unreliable."
+        case .clock, nil: return nil
+        }
+    }
+
+    /// Whether there is a doubt, or the attempt may have broken the rules of its assignment, which nothing enforces
+    /// outside the class.
     package func needsDecision(_ attempt: UploadResult.Attempt, in schedule: Schedule) -> Bool {
+        if doubt(in: schedule) != nil { return true }
         guard let rules = result?.lab.flatMap(schedule.assignment) else { return false }
         return rules.isExam || rules.maxAttempts != nil || attempt.mode.map(rules.modes.contains) == false
     }
@@ -73,6 +93,10 @@ package struct UploadResult: Sendable, Hashable, Codable {
         package var points: Int { history.last?.points ?? 0 }
     }
 
+    package enum Doubt: String, Sendable, Codable {
+        case unconfirmed, clock
+    }
+
     /// Why it was refused, or why it no longer replays although it was accepted.
     package var problem: String?
     /// The name in the file.
@@ -84,6 +108,10 @@ package struct UploadResult: Sendable, Hashable, Codable {
     package var help: [HelpTaken] = []
     /// The learner's clock was set back, or is ahead of the server's.
     package var hasUnreliableClock = false
+    /// Nil for a file that an earlier release has accepted.
+    package var doubt: Doubt?
+    /// The same for all copies of its best attempt.
+    package var origin: String?
 
     package init(problem: String?, learner: String?, lab: String?) {
         (self.problem, self.learner, self.lab) = (problem, learner, lab)

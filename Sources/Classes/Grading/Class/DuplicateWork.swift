@@ -5,8 +5,6 @@ package struct DuplicateWork: Encodable {
     /// The number of self-written commands from which an identical sequence is unlikely to be a coincidence.
     private static let minOwnCommands = 3
     private static let minInputs = 6
-    /// Fewer inputs than this can have identical times by chance, as when a class follows its instructor.
-    static let minTimedInputs = 3
 
     package let lab: String
     /// The inputs also arrived at the same times, probably copies of one file.
@@ -40,7 +38,7 @@ package struct DuplicateWork: Encodable {
         let byTimes = groups(of: results) { $0.activity?.timedInputsHash }
         let learners = { (files: [VerifiedFile]) in Set(files.map { $0.verification.learner ?? "" }).count }
         let copies = byTimes.filter { files in
-            files.count > 1 && activity.began != nil && (inputs >= minTimedInputs || learners(files) == 1)
+            files.count > 1 && activity.began != nil && (inputs >= Activity.minTimedInputs || learners(files) == 1)
         }
         var found = copies.map { DuplicateWork($0, sameTimes: true) }
         if byTimes.count > 1, learners(results) > 1, inputs >= minInputs,

@@ -164,12 +164,18 @@ package struct ClassGrader: Sendable {
         return usage.isExceeded(by: work.attempt.id) ? .tooManyAttempts : nil
     }
 
-    /// Nil for work in a modified copy of the lab, unless a replay has shown that the changes do not matter.
+    /// Work in a modified copy of the lab counts only as far as a replay has shown that the changes do not matter.
     private func candidate(_ work: MemberAttempt, check: AttemptCheck?) throws(StoreError) -> GradeCandidate? {
         let (header, status): (JournalHeader, AttemptStatus) = (work.attempt.header, work.status)
         let state = VerificationState(status, check: check)
-        guard try rules.isKnownEdition(header) || state == .verified else { return nil }
-        return GradeCandidate(work, in: try rules.playedLab(header), state: state)
+        var candidate = GradeCandidate(work, in: try rules.playedLab(header), state: state)
+        if try rules.isKnownEdition(header) || state == .verified { return candidate }
+        guard let verified = check?.verifiedPoints else { return nil }
+        candidate.history = candidate.history.map {
+            Activity.Reached(clock: $0.clock, points: min($0.points, verified))
+        }
+        candidate.uncheckedHistory = []
+        return candidate
     }
 
     /// What the grades of an assignment are scaled to. It is stored the first time that it is needed, so that editing the

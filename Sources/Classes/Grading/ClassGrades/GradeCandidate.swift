@@ -6,7 +6,7 @@ import Storage
 /// An attempt that may count, stored or uploaded.
 struct GradeCandidate {
     let source: LabGrade.Source
-    let history: [Activity.Reached]
+    var history: [Activity.Reached]
     var uncheckedHistory: [Activity.Reached] = []
     let passedSteps: Int
     let maxPoints: Int

@@ -92,6 +92,8 @@ struct QueuedReplays: Sendable {
                 accepted.problem = result.problem
                 result = accepted
             }
+            // A file that has counted keeps counting after an upgrade.
+            if let accepted = upload.result, !accepted.isRefused, accepted.doubt == nil { result.doubt = nil }
             // A file still replays after its lab's written questions have changed, but must keep its maximum.
             if let accepted = upload.result, !accepted.isRefused, accepted.writtenPoints != result.writtenPoints {
                 result.attempts = accepted.attempts

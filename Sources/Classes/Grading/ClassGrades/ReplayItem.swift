@@ -69,6 +69,11 @@ extension Grader {
     package func grade(
         _ items: [ReplayItem], in classes: ClassStore, progress: @Sendable (Int) -> Void = { _ in }
     ) -> [VerifiedFile] {
-        map(items, progress: progress) { item, grade in grade(item.file(in: classes)) }
+        map(items, progress: progress) { item, grade in
+            var file = item.file(in: classes)
+            // The class counts these points already.
+            (file.isAccepted, file.isInClass) = (true, true)
+            return grade(file)
+        }
     }
 }

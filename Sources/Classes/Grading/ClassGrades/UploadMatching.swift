@@ -16,6 +16,8 @@ struct UploadMatching: Sendable {
     private let numberedNames: Set<String>
     /// Learners by the key of their roster entry.
     private let enrolled: [String: Set<PersonID>]
+    /// See `Uploader.namesakes`.
+    private let namesakes: Set<String>
 
     init(of labClass: LabClass, in classes: ClassStore) throws {
         let learners = try classes.members(of: labClass.id).filter { $0.role == .learner }
@@ -29,7 +31,9 @@ struct UploadMatching: Sendable {
         numberedNames = Set(stems.map { LearnerName.key(String($0)) })
 
         var names = try classes.progress.formerNames(inClass: labClass.id)
-        for upload in try classes.uploads(in: labClass.id) {
+        let uploads = try classes.uploads(in: labClass.id)
+        namesakes = Uploader.namesakes(among: uploads.compactMap { Uploader(path: $0.fileName) })
+        for upload in uploads {
             if let person = upload.person, let name = upload.result?.learner { names[person, default: []].append(name) }
         }
         var (aliases, enrolled) = ([String: Set<PersonID>](), [String: Set<PersonID>]())
@@ -49,6 +53,7 @@ struct UploadMatching: Sendable {
         let name = work.learner.flatMap { LearnerName.isReserved($0) ? nil : LearnerName.normalized($0) } ?? ""
         let unique = { (people: Set<PersonID>?) -> PersonID? in people?.count == 1 ? people?.first : nil }
         let uploader = Uploader(path: fileName)
+        if uploader?.isAmong(namesakes) == true { return nil }
         if let entry = uploader.flatMap({ roster?.entry(of: $0, named: name) }) { return unique(enrolled[entry.key]) }
         let submitter = RosterMatching.Person(name: name, uploader: uploader)
         let onRoster: RosterMatch? = roster?.match(submitter)

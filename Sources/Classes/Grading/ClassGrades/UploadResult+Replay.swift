@@ -7,8 +7,8 @@ extension UploadResult {
         let best = file.verification
         self.init(problem: best.cause, learner: best.learner.map(Self.shortened), lab: best.lab.map(Self.shortened))
         guard best.accepted, let activity = best.activity else { return }
-        let accepted = [best] + (file.otherAttempts ?? []).filter(\.accepted)
-        attempts = accepted.map { attempt in
+        origin = best.origin
+        attempts = file.attempts.map { attempt in
             Attempt(
                 maxPoints: attempt.of ?? 0, passedSteps: attempt.steps?.count { $0.passed } ?? 0,
                 history: attempt.activity?.history ?? [],
@@ -17,7 +17,13 @@ extension UploadResult {
         }
         help = ([HelpTaken(mode: best.mode ?? "", attempt: best.attempt, activity)] + (file.otherHelp ?? []))
             .filter { !$0.isEmpty }
-        hasUnreliableClock = file.clockAhead == true || accepted.contains { $0.activity?.clockWentBack == true }
+        hasUnreliableClock = file.hasUnreliableClock
+        if let steps = file.attempts.lazy.compactMap(\.unconfirmed).first {
+            problem = Self.shortened("An earlier release recorded it, and \(steps.text).")
+            doubt = .unconfirmed
+        } else if hasUnreliableClock {
+            doubt = .clock
+        }
     }
 
     /// Truncates a field, since an uploaded file can have megabytes in any of them.

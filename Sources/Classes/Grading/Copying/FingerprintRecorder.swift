@@ -66,7 +66,7 @@ struct FingerprintRecorder {
         result.commands = commands.values.sorted { ($1.length, $0.entry.input) < ($0.length, $1.entry.input) }
             .prefix(Fingerprint.maxEntries).map(\.entry)
         result.began = activity.began
-        if clocks.count >= DuplicateWork.minTimedInputs {
+        if clocks.count >= Activity.minTimedInputs {
             result.recording = Self.hash("\(seed) \(activity.timedInputsHash)")
         }
         if isFinished, verification.attempt == nil, activity.solutions == 0, !activity.clockWentBack,

@@ -24,17 +24,15 @@ struct StoredAttempts: WorkSource {
     var inputs: [SubmittedFile] { WorkSources.files(of: location) }
     var remarks: [String] { [] }
 
-    func verify(
-        with grader: Grader, deadlines: Deadlines, lab: String?, progress: @Sendable (Int) -> Void
-    ) -> VerifiedBatch {
-        let chosen = attempts.filter { $0.header.lab == lab ?? $0.header.lab }
+    func verify(with grader: Grader, by rules: VerifyRules, progress: @Sendable (Int) -> Void) -> VerifiedBatch {
+        let chosen = attempts.filter { $0.header.lab == rules.lab ?? $0.header.lab }
         let results = grader.map(chosen, progress: progress) { attempt, grade in
             let name = names[attempt.owner] ?? attempt.owner
             let file = SubmittedFile(attempt, named: location.description, in: store)
-            let replayed = grade(file.checked(at: deadlines, owner: name))
+            let replayed = grade(file.applying(rules, owner: name))
             return context.completing(replayed, of: attempt).attributed(to: name)
         }
-        return VerifiedBatch(results, deadlines: deadlines)
+        return VerifiedBatch(results, rules: rules)
     }
 
     func notStarted(_ batch: VerifiedBatch, roster: Roster?) throws -> [String]? {
@@ -52,6 +50,7 @@ extension VerifiedFile {
         let recorded = verification.recordedAs ?? verification.learner
         result.verification.recordedAs = recorded == name ? nil : recorded
         result.verification.learner = name
+        result.isStored = true
         return result
     }
 }

@@ -64,9 +64,8 @@ struct StoredClass: WorkSource {
     var hasRoster: Bool { rosterFile != nil }
     var inputs: [SubmittedFile] { WorkSources.files(of: location) }
 
-    func verify(
-        with grader: Grader, deadlines: Deadlines, lab: String?, progress: @Sendable (Int) -> Void
-    ) throws -> VerifiedBatch {
+    func verify(with grader: Grader, by rules: VerifyRules, progress: @Sendable (Int) -> Void) throws -> VerifiedBatch {
+        let (deadlines, lab) = (rules.deadlines, rules.lab)
         let grades: [(person: PersonID, grade: ReportedGrade)] = try reportedGrades(deadlines, lab: lab)
         let byPerson = Dictionary(grouping: grades, by: \.person)
         let chosen = items.filter { lab == nil || $0.lab == lab }
@@ -79,10 +78,18 @@ struct StoredClass: WorkSource {
             if case .attempt(let stored, _) = item {
                 result = context.completing(result, of: stored.attempt)
                 result.file = location.description
+                let header = stored.attempt.header
+                // In an edition that is not here, a refusal says nothing against the work.
+                if !result.verification.accepted, !rules.accepts(name), result.grade?.overridden != true,
+                    self.grader.rules.knownLab(header.lab, logic: header.logic) != nil
+                {
+                    result.verification.lab = header.lab
+                    result.addDoubt("The class has recorded points that its replay does not confirm.")
+                }
             }
             return schedule.deadline(of: item.lab, for: person).map(result.applying) ?? result
         }
-        var batch = VerifiedBatch(dated: results, deadlines: deadlines, lab: lab)
+        var batch = VerifiedBatch(dated: results, rules: rules)
         batch.grades = grades.map(\.grade)
         return batch
     }
@@ -119,9 +126,9 @@ struct StoredClass: WorkSource {
     }
 
     func export(_ batch: VerifiedBatch, roster: Roster?, options: GradebookOptions) throws -> GradebookExport {
-        let grades = try grades(batch.deadlines)
+        let grades = try grades(batch.rules.deadlines)
         var gradebook = try gradebook(of: grades, for: roster)
-        if let lab = batch.lab { gradebook.labs.removeAll { $0.id != lab } }
+        if let lab = batch.rules.lab { gradebook.labs.removeAll { $0.id != lab } }
         let replaced = roster == nil ? nil : rosterFile
         let roster = options.isSpreadsheet ? nil : try roster ?? rosterFile.map(Roster.init)
         var options = options
@@ -132,27 +139,42 @@ struct StoredClass: WorkSource {
             let saved = try ClassImport(grades, roster: roster, replacing: replaced, of: labClass.id, in: store)
             options.saved = saved.importChoices
         }
-        return try GradebookExport(
-            gradebook, remarks: Self.remarks(on: grades, batch), roster: roster, options: options)
+        let doubtful = Dictionary(grouping: batch.results.filter { $0.isInClass && $0.doubt != nil }, by: \.learner)
+        for (index, row) in gradebook.rows.enumerated() {
+            for result in doubtful[row.name] ?? [] { gradebook.rows[index].scores[result.lab] = nil }
+        }
+        let remarks = Self.remarks(on: grades, batch) + addOutsiders(of: batch, to: &gradebook)
+        return try GradebookExport(gradebook, remarks: remarks, roster: roster, options: options)
+    }
+
+    /// Adds the grades of people who are not in the class, from files that were read beside it. Returns remarks.
+    private func addOutsiders(of batch: VerifiedBatch, to gradebook: inout Gradebook) -> [String] {
+        let members = Set(names.values.map(LearnerName.key))
+        let files = batch.results.filter { !$0.isInClass }
+        let isMembers = { (file: VerifiedFile) in members.contains(LearnerName.key(file.learner)) }
+        let others = SubmittedGrades(files.filter { !isMembers($0) })
+        gradebook.rows += others.gradebook.rows
+        gradebook.labs += others.gradebook.labs.filter { lab in !gradebook.labs.contains { $0.id == lab.id } }
+        return others.remarks
+            + remark("A member's file counts only if it is uploaded to the class", files.filter(isMembers).map(\.file))
     }
 
     private static func remarks(on grades: ClassGrades, _ batch: VerifiedBatch) -> [String] {
         func names(where matches: (LabGrade) -> Bool) -> [String] {
             grades.rows.flatMap { row in
-                row.grades.filter { $0.key == batch.lab ?? $0.key && matches($0.value) }
+                row.grades.filter { $0.key == batch.rules.lab ?? $0.key && matches($0.value) }
                     .keys.sorted().map { "\(row.member.person.name) (\($0))" }
             }
         }
         let modified: [String] = names { $0.hasModifiedCopy }
         let ungraded: [String] = names { $0.ungradedAnswers > 0 && $0.override == nil }
-        let refused = "The gradebook has the recorded points, even where the replay was refused."
         return remark("Not counted, done in a modified copy of the lab. If it is your lab, use --labs", modified)
             + remark("Written answers that are not graded yet count as zero", ungraded)
-            + (batch.refused.isEmpty ? [] : [refused])
     }
 
     func notStarted(_ batch: VerifiedBatch, roster: Roster?) throws -> [String]? {
-        try gradebook(of: grades(batch.deadlines), for: roster).notStarted(on: roster ?? rosterFile.map(Roster.init))
+        try gradebook(of: grades(batch.rules.deadlines), for: roster).notStarted(
+            on: roster ?? rosterFile.map(Roster.init))
     }
 
     private func gradebook(of grades: ClassGrades, for roster: Roster?) throws -> Gradebook {

@@ -15,10 +15,14 @@ package struct SubmittedFile: Codable, Sendable, Hashable {
     var failure: String?
     /// Set if it is not on disk.
     var content: Content?
-    /// Set if the replay must also run a check at the deadline.
+    /// The replay also runs a check at the deadline.
     var deadlines: Deadlines?
     /// The name that extensions refer to, if it is not the one in the work.
     var owner: String?
+    /// Whether staff have accepted it, so that it counts with the points that it claims even if there is a doubt.
+    var isAccepted: Bool = false
+    /// Whether a class has stored it. The class then decides which editions count.
+    var isInClass: Bool = false
 
     enum Content: Codable, Hashable {
         case bytes(Data)
@@ -34,10 +38,11 @@ package struct SubmittedFile: Codable, Sendable, Hashable {
         self.failure = failure
     }
 
-    func checked(at deadlines: Deadlines, owner: String? = nil) -> SubmittedFile {
+    /// - Parameter owner: The learner, for stored work.
+    func applying(_ rules: VerifyRules, owner: String? = nil) -> SubmittedFile {
         var file = self
-        file.deadlines = deadlines.countsUnchecked ? deadlines : nil
-        file.owner = owner
+        (file.deadlines, file.owner) = (rules.deadlines, owner)
+        file.isAccepted = rules.accepts(owner ?? name)
         return file
     }
 

@@ -17,10 +17,7 @@ package protocol WorkSource: Sendable {
     /// Whether it is a class for which a roster was uploaded.
     var hasRoster: Bool { get }
 
-    /// - Parameter lab: Only work on this lab is accepted.
-    func verify(
-        with grader: Grader, deadlines: Deadlines, lab: String?, progress: @Sendable (Int) -> Void
-    ) throws -> VerifiedBatch
+    func verify(with grader: Grader, by rules: VerifyRules, progress: @Sendable (Int) -> Void) throws -> VerifiedBatch
 
     /// - Parameter roster: The roster passed with `--roster`.
     func export(_ batch: VerifiedBatch, roster: Roster?, options: GradebookOptions) throws -> GradebookExport
@@ -44,26 +41,26 @@ extension WorkSource {
 
 /// Reads the arguments of `verify` and `class`.
 package enum WorkSources {
-    /// A data folder is read as a store if it is the only path and contains no submissions. Naming its progress file
-    /// always selects the store.
+    /// A data folder is read as a store, and any submissions in it are read too.
     ///
     /// - Parameters:
     ///   - className: Which of a data folder's classes to read.
     ///   - library: The labs that stored attempts must have been played in.
     package static func open(_ paths: [String], className: String?, library: LabSearchPath) throws -> any WorkSource {
         let folders = paths.compactMap(dataFolder)
-        guard paths.count == 1, let folder = folders.first else {
-            if className != nil {
-                throw PlainError("--class requires a data folder or a database as the only argument.")
-            }
-            return SubmittedFiles(inputs: try SubmittedFile.find(paths), skippedFolders: folders)
+        if className != nil, folders.count != 1 {
+            throw PlainError("--class requires exactly one data folder or database.")
         }
-        if className == nil, folder == paths[0], let files = try? SubmittedFile.find(paths),
-            files.contains(where: { $0.name.hasSuffix(".submission") })
-        {
-            return SubmittedFiles(inputs: files, skippedFolders: folders)
+        let stores = try folders.map { try open(.folder($0), className: className, library: library) }
+        let classes = stores.filter { $0 is StoredClass }
+        guard classes.count <= 1 else { throw PlainError("Several data folders have a class. Pass one at a time.") }
+        let files = try paths.flatMap { path -> [SubmittedFile] in
+            guard dataFolder(at: path) != nil else { return try SubmittedFile.find([path]) }
+            // A data folder also has the store's own files, and packs.
+            return try SubmittedFile.find([path]).filter { $0.name.hasSuffix(".submission") }
         }
-        return try open(.folder(folder), className: className, library: library)
+        return CombinedSources(
+            sources: classes + stores.filter { !($0 is StoredClass) } + [SubmittedFiles(inputs: files)])
     }
 
     package static func open(_ location: StoreLocation, className: String?, library: LabSearchPath) throws
@@ -115,20 +112,11 @@ package enum WorkSources {
 /// Submissions in files, folders and archives.
 private struct SubmittedFiles: WorkSource {
     let inputs: [SubmittedFile]
-    let skippedFolders: [String]
 
     var count: Int { inputs.count }
+    var remarks: [String] { [] }
 
-    var remarks: [String] {
-        skippedFolders.map { folder in
-            "Only submissions were read. To read the work stored in \(folder), pass only \(WorkSources.progressFile(in: folder))."
-        }
-    }
-
-    func verify(
-        with grader: Grader, deadlines: Deadlines, lab: String?, progress: @Sendable (Int) -> Void
-    ) -> VerifiedBatch {
-        let files = inputs.map { $0.checked(at: deadlines) }
-        return VerifiedBatch(grader.grade(files, progress: progress), deadlines: deadlines, lab: lab)
+    func verify(with grader: Grader, by rules: VerifyRules, progress: @Sendable (Int) -> Void) -> VerifiedBatch {
+        VerifiedBatch(grader.grade(inputs.map { $0.applying(rules) }, progress: progress), rules: rules)
     }
 }

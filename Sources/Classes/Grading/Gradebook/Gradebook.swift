@@ -34,7 +34,7 @@ package struct Gradebook: Sendable {
         var identifier: String?
         package var uploader: Uploader?
         /// By lab; none for a lab without work.
-        package let scores: [String: Score]
+        package var scores: [String: Score]
 
         var person: RosterMatching.Person {
             .init(name: name, rosterKey: rosterKey, uploader: uploader, identifier: identifier)

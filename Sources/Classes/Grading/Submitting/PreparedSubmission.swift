@@ -97,10 +97,9 @@ package struct PreparedSubmission {
                 "Step \(session.stepNumber) is done but not checked, so it does not count. Type :check in the lab, then submit again: \(run.text)"
             )
         }
-        if let kept = session.unreplayedSteps.first {
+        if case let steps = session.unconfirmedSteps, !steps.isEmpty {
             remarks.append(
-                "Some sandbox rules have changed: \(kept). verify accepts it only with \(Release.name(withBehaviour: kept.behaviour)). \(Release.versionHint)"
-            )
+                "An earlier release recorded this work, and \(steps.text). Your instructor has to accept it.")
         }
         if isOtherEdition {
             remarks.append(

@@ -4,8 +4,6 @@ package import SystemIO
 
 /// The deadlines of `--due`, and the extensions of `--extension`.
 package struct Deadlines: Sendable, Hashable, Codable {
-    /// Whether tasks that were done by the deadline count without a check, as they do in a class.
-    package var countsUnchecked = false
     /// Nil stands for all labs.
     private var byLab: [String?: DueDate] = [:]
     private var extensions: [Extension] = []

@@ -3,37 +3,49 @@ import Wording
 
 /// The verdicts on a set of files, without the files that are not submissions.
 package struct VerifiedBatch {
-    package let results: [VerifiedFile]
+    package internal(set) var results: [VerifiedFile]
     /// Other files that were found beside the submissions.
-    package let strays: [String]
-    let deadlines: Deadlines
-    let lab: String?
+    package private(set) var strays: [String]
+    let rules: VerifyRules
     /// Nil unless the work is that of a class.
     package internal(set) var grades: [ReportedGrade]?
 
     private static let maxListedStrays = 20
 
-    /// - Parameter lab: Work on any other lab is refused.
-    package init(_ graded: [VerifiedFile], deadlines: Deadlines = Deadlines(), lab: String? = nil) {
-        (self.deadlines, self.lab) = (deadlines, lab)
+    package init(_ graded: [VerifiedFile], rules: VerifyRules = VerifyRules()) {
+        self.rules = rules
         strays = graded.filter(\.isStray).map(\.file)
         results = graded.filter { !$0.isStray }.map { result in
-            let due = deadlines.deadline(of: result.verification.lab ?? "", for: result.verification.learner ?? "")
+            let due = rules.deadlines.deadline(of: result.lab, for: result.learner)
             let dated = due.map(result.applying) ?? result
-            return lab.map(dated.expected) ?? dated
+            return rules.lab.map(dated.expected) ?? dated
         }
     }
 
     /// For results that have their deadlines applied already.
-    init(dated results: [VerifiedFile], deadlines: Deadlines, lab: String?) {
-        (self.results, strays, self.deadlines, self.lab) = (results, [], deadlines, lab)
+    init(dated results: [VerifiedFile], rules: VerifyRules) {
+        (self.results, strays, self.rules) = (results, [], rules)
     }
 
-    package var refused: [VerifiedFile] { results.filter { !$0.verification.accepted } }
+    mutating func append(_ other: VerifiedBatch) {
+        results += other.results
+        strays += other.strays
+    }
+
+    /// The work that is refused, or that waits for a decision.
+    package var ungraded: [VerifiedFile] { results.filter { !$0.verification.accepted || $0.doubt != nil } }
 
     /// Skipped files, signs of copying, and how the deadlines were understood.
     package var remarks: [String] {
-        [skipped].compactMap(\.self) + copyingRemarks + deadlines.remarks(on: results)
+        [skipped].compactMap(\.self) + copyingRemarks + rules.deadlines.remarks(on: results) + unusedAcceptances
+    }
+
+    private var unusedAcceptances: [String] {
+        guard !rules.accepted.isEmpty else { return [] }
+        let names = Set(results.map { NameWords.identifier($0.isStored ? $0.learner : $0.file) })
+        return remark(
+            "--accept had no effect, because no file or stored learner has this name",
+            rules.accepted.filter { !names.contains(NameWords.identifier($0)) })
     }
 
     private var skipped: String? {

@@ -7,12 +7,15 @@ extension VerifiedFile {
         ([
             verdict, WrittenPoints(of: verification)?.remark, unchecked, gradedBy.map { "Graded by \($0)." }, reached,
             grade == nil ? due?.remark : due?.remarkInClass,
-        ] + help + ignoredAttempts)
+        ] + help + ignoredAttempts + [acceptedClaim, doubt.map { "Not graded: \($0)" }])
         .compactMap(\.self).joined(separator: " ")
     }
 
     private var verdict: String {
-        guard verification.accepted else { return "\(file): refused. \(verification.reason ?? "")" }
+        guard verification.accepted else {
+            return
+                "\(file): \(verification.unconfirmed == nil ? "refused" : "unconfirmed"). \(verification.reason ?? "")"
+        }
         let steps = verification.steps ?? []
         let course = verification.course.map { $0.isEmpty ? "" : " in \($0)" } ?? ""
         let recordedAs = verification.recordedAs.map { " (recorded as \($0))" } ?? ""
@@ -21,6 +24,11 @@ extension VerifiedFile {
             "\(file): \(verification.learner ?? "")\(recordedAs)\(course), \(verification.lab ?? "") (\(verification.mode ?? "")\(attempt)): "
             + "\(verification.points ?? 0) of \(counted(verification.of ?? 0, "point")), "
             + "\(steps.count { $0.passed }) of \(steps.count) steps passed."
+    }
+
+    private var acceptedClaim: String? {
+        guard verification.accepted, let steps = verification.unconfirmed else { return nil }
+        return "The recorded points count, although \(steps.text)."
     }
 
     private var unchecked: String? {

@@ -23,6 +23,13 @@ package struct VerifiedFile: Codable, Sendable {
     package var grade: ReportedGrade?
     /// The learner's clock was ahead of this machine's, so no date can be trusted.
     var clockAhead: Bool?
+    /// Why it gets no grade until staff decide, and the option that decides it.
+    private(set) var doubt: String?
+    /// See `SubmittedFile`.
+    var isAccepted: Bool = false
+    var isInClass: Bool = false
+    /// Whether it was read from a store, where `--accept` takes the learner's name.
+    var isStored: Bool = false
     /// It could not be read at all.
     package var isUnreadable = false
     /// It was found in a folder or an archive, and is not a submission.
@@ -33,7 +40,7 @@ package struct VerifiedFile: Codable, Sendable {
     private var deadline: Int64?
 
     private enum CodingKeys: String, CodingKey {
-        case file, gradedBy, otherAttempts, otherHelp, openStep, due, grade, clockAhead
+        case file, gradedBy, otherAttempts, otherHelp, openStep, due, grade, clockAhead, doubt
         case verification = "result"
     }
 
@@ -73,11 +80,19 @@ package struct VerifiedFile: Codable, Sendable {
     }
 
     private mutating func grade(_ submission: Submission, in file: SubmittedFile, _ editions: GradingEditions) {
+        let now = Int64(Date().timeIntervalSince1970)
+        // As in a class, tasks that were not checked count only once the deadline has passed.
         let due = file.deadlines?.deadline(of: submission.header.lab, for: file.owner ?? submission.learner)
+            .flatMap { $0 < now ? $0 : nil }
+        let find = { (header: JournalHeader) in
+            file.isInClass
+                ? AnySequence(editions.editions(header)) : AnySequence(editions.editions(forSubmitted: header))
+        }
         var finder = OpenStepFinder(submission.lines)
         var recorder = FingerprintRecorder()
         var title: String?
-        let grading = Grading(submission, checkingAt: due, find: editions.editions) { session, event in
+        let grading = Grading(submission, checkingAt: due, acceptsClaim: file.isAccepted, find: find) {
+            session, event in
             finder.watch(session, event)
             recorder.watch(session, event)
             if case .begun = event { title = session.plan.lab.withoutValues(session.plan.lab.title) }
@@ -86,12 +101,12 @@ package struct VerifiedFile: Codable, Sendable {
         guard verification.accepted else { return }
         (openStep, labTitle) = (finder.result, title)
         fingerprint = recorder.result(for: verification)
-        let latest = Int64(Date().timeIntervalSince1970) + Self.clockToleranceSeconds
-        if let ended = verification.activity?.ended, ended > latest { clockAhead = true }
+        if let ended = verification.activity?.ended, ended > now + Self.clockToleranceSeconds { clockAhead = true }
         if !submission.otherHelp.isEmpty { otherHelp = submission.otherHelp }
         guard !submission.otherAttempts.isEmpty else { return }
         otherAttempts = submission.otherAttempts.map { text in
-            let other = Grading(Array(text.utf8), checkingAt: due, find: editions.editions).verification
+            let other = Grading(Array(text.utf8), checkingAt: due, acceptsClaim: file.isAccepted, find: find)
+                .verification
             let isOwn = other.learner == submission.learner && other.lab == submission.header.lab
             return isOwn || !other.accepted ? other : .refused("It belongs to another learner or lab.")
         }
@@ -99,7 +114,9 @@ package struct VerifiedFile: Codable, Sendable {
 
     /// The same verdict for work on this lab, and a refusal for accepted work on another.
     func expected(on lab: String) -> VerifiedFile {
-        guard verification.accepted, let found = verification.lab, found != lab else { return self }
+        guard verification.accepted || hasUnconfirmedClaim, let found = verification.lab, found != lab else {
+            return self
+        }
         var refused = self
         refused.verification = .refused("It is a submission for \(found), not for \(lab).")
         refused.verification.learner = verification.learner
@@ -120,6 +137,24 @@ package struct VerifiedFile: Codable, Sendable {
         return dated
     }
 
+    var learner: String { verification.learner ?? "" }
+    var lab: String { verification.lab ?? "" }
+
+    /// The accepted attempts, the best one first.
+    var attempts: [Verification] { ([verification] + (otherAttempts ?? [])).filter(\.accepted) }
+
+    var hasUnreliableClock: Bool { clockAhead == true || attempts.contains { $0.activity?.clockWentBack == true } }
+
+    /// Whether an attempt that could count is unconfirmed, and has not been accepted.
+    var hasUnconfirmedClaim: Bool {
+        let others = deadline == nil ? [] : otherAttempts ?? []
+        return ([verification] + others).contains { $0.unconfirmed != nil && !$0.accepted }
+    }
+
+    mutating func addDoubt(_ reason: String) {
+        doubt = doubt ?? "\(reason) To count it, pass --accept \(RunCall.quoted(isStored ? learner : file))."
+    }
+
     /// The attempt in the file that counts.
     var counting: Verification {
         guard let deadline else { return verification }
@@ -134,9 +169,9 @@ package struct VerifiedFile: Codable, Sendable {
 
     /// The score that counts, and those of attempts with another maximum, where fewer points can be a larger share.
     var candidateScores: [Gradebook.Score] {
-        let maximum = counting.of ?? 0
-        let others = ([verification] + (otherAttempts ?? [])).filter { $0.accepted && $0.of != maximum }
-        let scores = [(points, maximum)] + others.map { ($0.score(deadline: deadline).points, $0.of ?? 0) }
+        let maximum = counting.maxPoints
+        let others = attempts.filter { $0.maxPoints != maximum }
+        let scores = [(points, maximum)] + others.map { ($0.score(deadline: deadline).points, $0.maxPoints) }
         return scores.map { Gradebook.Score(points: Double($0), of: Double($1)) }
     }
 
@@ -150,6 +185,15 @@ extension [VerifiedFile] {
 }
 
 extension Verification {
+    /// What a grade is out of, which includes the written answers.
+    var maxPoints: Int { (of ?? 0) + (WrittenPoints(of: self)?.count ?? 0) }
+
+    /// The same for all copies of an attempt, under whichever name they are handed in. Nil if its inputs have no times.
+    var origin: String? {
+        guard let activity, activity.began != nil else { return nil }
+        return "\(lab ?? "") \(activity.startHash) \(SHA256Text.of(recordedLearner))"
+    }
+
     fileprivate func score(deadline: Int64?) -> AttemptScore {
         AttemptScore(
             history: activity?.history ?? [], passedSteps: steps?.count { $0.passed } ?? 0, deadline: deadline,

@@ -41,7 +41,8 @@ package final class QueueWorker {
             case .attempt(let id, let owner, let lab):
                 let attempts: [AttemptSummary] = try classes.progress.summaries(learner: owner, lab: lab)
                 guard let stored = attempts.first(where: { $0.attempt.id == id }) else { return .deleted }
-                let file = SubmittedFile(stored.attempt, named: lab, in: classes.progress)
+                var file = SubmittedFile(stored.attempt, named: lab, in: classes.progress)
+                file.isInClass = true
                 if file.content == nil { try checkStore { _ = try classes.progress.lines(of: stored.attempt) } }
                 let verified = grade(file)
                 return .attempt(Self.check(stored.status, file: file, verified.verification), verified.fingerprint)
@@ -57,7 +58,9 @@ package final class QueueWorker {
         }
         let matching: UploadMatching = try matchings[classID] ?? UploadMatching(of: labClass, in: classes)
         matchings[classID] = matching
-        let file: SubmittedFile = ReplayItem.upload(upload).file(in: classes)
+        var file: SubmittedFile = ReplayItem.upload(upload).file(in: classes)
+        // The claim is stored with its doubt, so that staff can accept it without another replay.
+        file.isAccepted = true
         if file.content == nil { try checkStore { _ = try classes.content(of: upload) } }
         let verified: VerifiedFile = grade(file)
         return .upload(

@@ -31,7 +31,15 @@ extension LabEdition {
     /// Whether a journal's inputs lead to the recorded results in this edition, whichever it was made with.
     ///
     /// For lines that an earlier behaviour of the engine recorded, the results are the passed steps and the points.
-    package func replays(_ header: JournalHeader, _ lines: [JournalLine]) -> Bool { replay(header, lines) != nil }
+    package func replays(_ header: JournalHeader, _ lines: [JournalLine]) -> Bool {
+        replay(header, lines)?.matchesRecord == true
+    }
+
+    /// Like `replays`, but it also accepts differences that the journal has in `played` too: an upgrade has caused them.
+    package func grades(like played: LabEdition?, _ header: JournalHeader, _ lines: [JournalLine]) -> Bool {
+        guard let session = replay(header, lines) else { return false }
+        return session.matchesRecord || played?.replay(header, lines)?.hasSameReplay(as: session) == true
+    }
 
     /// Whether a journal also has the same maximum and the same unchecked points as in the edition that it was made with.
     fileprivate func hasSameGrading(_ played: LabEdition?, _ header: JournalHeader, _ lines: [JournalLine]) -> Bool {
@@ -40,7 +48,7 @@ extension LabEdition {
         guard played.lab.points(in: header.mode) == lab.points(in: header.mode),
             played.lab.writtenPoints(in: header.mode) == lab.writtenPoints(in: header.mode),
             played.lab.writtenQuestions.allSatisfy({ [$0.id, nil].contains(mapping.place(of: $0.id)) }),
-            let new = replay(header, lines)
+            let new = replay(header, lines), new.matchesRecord
         else {
             return false
         }
@@ -60,13 +68,13 @@ extension LabEdition {
     /// Such work was planned for the old checks, and no instructor has decided to change them.
     private static func hasBegunStepBeforeUpgrade(_ header: JournalHeader, _ lines: [JournalLine]) -> Bool {
         let own = lines.drop { $0.record.step != lines.last?.record.step || $0.input == .next || $0.switchesBehaviour }
-        return !own.isEmpty && (ReplayOffer(header, lines) != nil || own.contains(where: \.switchesBehaviour))
+        return !own.isEmpty && (Journal.needsUpgrade(header, lines) || own.contains(where: \.switchesBehaviour))
     }
 
     private func replay(_ header: JournalHeader, _ lines: [JournalLine]) -> Session? {
         guard let session = try? Replay.session(lab, enhancements: enhancements, header: header, lines: lines) else {
             return nil
         }
-        return session.unreplayedSteps.isEmpty && session.points == lines.last?.record.points ?? 0 ? session : nil
+        return session.points == lines.last?.record.points ?? 0 ? session : nil
     }
 }

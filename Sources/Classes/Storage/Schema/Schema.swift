@@ -31,6 +31,7 @@ enum Schema {
             sql: [drafts, sharedAnswers, retakenDue, releases, offeredEditions, cases].joined(separator: "\n"),
             backfill: DataStore.markSharedAnswers),
         Migration(name: "assigned courses and start codes", sql: assignedCourses + "\n" + startCodes),
+        Migration(name: "one set of rules", sql: [verifications].joined(separator: "\n")),
     ]
 }
 
@@ -40,6 +41,13 @@ extension DataStore {
 }
 
 extension Schema {
+    /// See `AttemptCheck.verifiedPoints` and `UploadResult.origin`.
+    static let verifications = """
+        ALTER TABLE attempt_check ADD COLUMN verified_points INTEGER;
+        ALTER TABLE upload ADD COLUMN origin TEXT;
+        CREATE INDEX upload_origin ON upload (class, origin);
+        """
+
     /// See `JournalHeader.labCase`.
     static let cases = "ALTER TABLE attempt ADD COLUMN lab_case TEXT;"
 

@@ -36,6 +36,11 @@ package struct Journal: Sendable, Hashable {
         [header.behaviour]
             + lines.compactMap { if case .replay(let behaviour) = $0.input { behaviour } else { nil } }
     }
+
+    /// Whether an earlier release recorded the journal's end.
+    package static func needsUpgrade(_ header: JournalHeader, _ lines: [JournalLine]) -> Bool {
+        behaviours(header, lines).last ?? header.behaviour < Behaviour.current
+    }
 }
 
 /// Identifies a session, with everything else that its replay needs.

@@ -13,9 +13,7 @@ extension Replay {
         in lab: Lab, from played: Lab? = nil, header: JournalHeader, lines: [JournalLine],
         watch: (Session, ReplayEvent) -> Void = { _, _ in }
     ) throws(ReplayError) -> Session {
-        if let later = Journal.behaviours(header, lines).first(where: { $0 > Behaviour.current }) {
-            throw .laterBehaviour(journal: later, engine: Behaviour.current)
-        }
+        try refuseNewer(header, lines)
         var session: Session = try begin(lab, [], header)
         watch(session, .begun)
         let mapping = StepMapping(from: played ?? lab, to: lab)

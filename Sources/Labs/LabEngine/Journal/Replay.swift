@@ -12,9 +12,9 @@ package enum ReplayEvent: Sendable {
 package enum Replay {
     /// Rebuilds the session that a journal records.
     ///
-    /// Lines that an earlier behaviour recorded are run again; only the steps that they pass and their points are
-    /// compared, and `Session.unreplayedSteps` reports the differences. Lines of the current behaviour must reproduce
-    /// their record. `watch` sees the session as it begins and after every line.
+    /// Lines that an earlier behaviour recorded keep their points and passes, and `Session.unconfirmedSteps` reports
+    /// those that they no longer earn. Lines of the current behaviour must reproduce their record. `watch` sees the
+    /// session as it begins and after every line.
     ///
     /// The lab may have changed since, as long as every line still reproduces its record: correcting a typo does not invalidate work.
     ///
@@ -40,50 +40,35 @@ package enum Replay {
         _ lab: Lab, _ enhancements: [Enhancement], _ header: JournalHeader, _ lines: [JournalLine], explains: Bool,
         watch: (Session, ReplayEvent) -> Void
     ) throws(ReplayError) -> Session {
-        let behaviours = Journal.behaviours(header, lines)
-        let own = behaviours.lastIndex(of: Behaviour.current)
-        if own == nil, let later = behaviours.last(where: { $0 > Behaviour.current }) {
-            throw .laterBehaviour(journal: later, engine: Behaviour.current)
+        try refuseNewer(header, lines)
+        var cursor = try Cursor(LabEdition(lab: lab, enhancements: enhancements), header: header, explains: explains)
+        watch(cursor.session, .begun)
+        for line in lines {
+            let effects = try cursor.play(line)
+            watch(cursor.session, .done(line, effects))
         }
-        var session = try begin(lab, enhancements, header)
-        session.fillsExplanations = explains
-        watch(session, .begun)
-        guard let own else {
-            try carryOver(lines[...], header, in: &session, watch: watch)
-            return session
-        }
-        let switches = lines.indices.filter { if case .replay = lines[$0].input { true } else { false } }
-        var next = 0
-        if own > 0 {
-            next = switches[own - 1]
-            try carryOver(lines[..<next], header, in: &session, watch: watch)
-            try switchBehaviour(lines[next], in: &session)
-            watch(session, .done(lines[next], []))
-            next += 1
-        }
-        let end = own < switches.count ? switches[own] : lines.count
-        for line in lines[next..<end] {
-            let effects = try play(line, in: &session)
-            watch(session, .done(line, effects))
-        }
-        guard own == behaviours.count - 1 else {
-            throw .continuesElsewhere(
-                lines: end, passed: session.passedSteps, points: session.points, journal: behaviours[own + 1],
-                engine: Behaviour.current)
-        }
+        var session = cursor.session
+        session.rules = InputRules()
         return session
     }
 
-    /// Continues a journal of an earlier behaviour: its inputs are run again, and a line is added that says so.
+    /// Like `session`, but ready for new inputs: a journal of an earlier behaviour gets a line that starts the current one.
     ///
     /// `clock` is the wall time in seconds since 1970.
     package static func resumed(
-        _ lab: Lab, enhancements: [Enhancement] = [], header: JournalHeader, lines: [JournalLine], clock: Int64?
+        _ edition: LabEdition, header: JournalHeader, lines: [JournalLine], clock: Int64?,
+        watch: (Session, ReplayEvent) -> Void = { _, _ in }
     ) throws(ReplayError) -> Session {
-        var session = try begin(lab, enhancements, header)
-        try carryOver(lines[...], header, in: &session)
-        session.noteReplay(clock: clock)
+        var session = try session(
+            edition.lab, enhancements: edition.enhancements, header: header, lines: lines, watch: watch)
+        if Journal.needsUpgrade(header, lines) { session.noteReplay(clock: clock) }
         return session
+    }
+
+    /// Throws if a newer release has recorded any part of the journal.
+    package static func refuseNewer(_ header: JournalHeader, _ lines: [JournalLine]) throws(ReplayError) {
+        guard let later = Journal.behaviours(header, lines).first(where: { $0 > Behaviour.current }) else { return }
+        throw .laterBehaviour(journal: later, engine: Behaviour.current)
     }
 
     static func begin(
@@ -102,19 +87,6 @@ package enum Replay {
         } catch {
             throw .lab(error)
         }
-    }
-
-    private static func carryOver(
-        _ lines: ArraySlice<JournalLine>, _ header: JournalHeader, in session: inout Session,
-        watch: (Session, ReplayEvent) -> Void = { _, _ in }
-    ) throws(ReplayError) {
-        var behaviour = header.behaviour
-        for line in lines {
-            let effects = try session.carryOver(line, from: behaviour)
-            watch(session, .done(line, effects))
-            if case .replay(let next) = line.input { behaviour = next }
-        }
-        session.rules = InputRules()
     }
 
     /// Replays the line after which the current behaviour applies. The inputs before it must lead to its record.
@@ -178,30 +150,25 @@ extension Replay {
     /// A replay that advances one line at a time. It is a value, so a copy can be continued later.
     package struct Cursor: Sendable {
         package private(set) var session: Session
-        /// The behaviour that recorded the next line.
-        private var behaviour: Int
 
-        package init(_ edition: LabEdition, header: JournalHeader) throws(ReplayError) {
+        package init(_ edition: LabEdition, header: JournalHeader, explains: Bool = true) throws(ReplayError) {
+            try Replay.refuseNewer(header, [])
             session = try Replay.begin(edition.lab, edition.enhancements, header)
-            behaviour = header.behaviour
+            session.fillsExplanations = explains
         }
+
+        /// Whether an earlier release recorded the next line.
+        package var isInEarlierRelease: Bool { session.rules.behaviour < Behaviour.current }
 
         /// After an error, the cursor must not be used again.
         package mutating func play(_ line: JournalLine) throws(ReplayError) -> [Effect] {
-            guard behaviour <= Behaviour.current else {
-                throw .laterBehaviour(journal: behaviour, engine: Behaviour.current)
-            }
             guard case .replay(let next) = line.input else {
-                if behaviour == Behaviour.current { return try Replay.play(line, in: &session) }
-                return try session.carryOver(line, from: behaviour)
+                return isInEarlierRelease ? try session.carryOver(line) : try Replay.play(line, in: &session)
             }
-            if next == Behaviour.current {
-                session.rules = InputRules()
-                try Replay.switchBehaviour(line, in: &session)
-            } else {
-                _ = try session.carryOver(line, from: behaviour)
-            }
-            behaviour = next
+            try Replay.refuseNewer(session.journal.header, [line])
+            session.rules = InputRules(behaviour: next)
+            if isInEarlierRelease { return try session.carryOver(line) }
+            try Replay.switchBehaviour(line, in: &session)
             return []
         }
     }

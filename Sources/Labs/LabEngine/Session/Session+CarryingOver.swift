@@ -1,7 +1,9 @@
 import CloudPlatform
+import LabFormat
 import LabSandbox
 
-/// Continuing work that was recorded under another behaviour of the engine.
+/// Continuing work that an earlier release recorded. The journal decides the points and passes; the replay rebuilds the
+/// sandbox, and shows whether the inputs still earn them.
 extension Session {
     /// Passes `rules` on to the sandboxes on which commands and checks run.
     mutating func applyRules() {
@@ -10,68 +12,100 @@ extension Session {
         if stepStart.sandbox.rules != wanted { stepStart.sandbox.rules = wanted }
     }
 
-    /// Runs the input of a recorded line under the rules of its behaviour, and keeps the line as it was recorded.
-    ///
-    /// Refused inputs are skipped. A step that had passed with this line stays passed and keeps its points.
-    mutating func carryOver(_ line: JournalLine, from behaviour: Int) throws(ReplayError) -> [Effect] {
+    /// Runs the input of a recorded line, unless it was refused, and keeps the line as it was recorded.
+    mutating func carryOver(_ line: JournalLine) throws(ReplayError) -> [Effect] {
         let expected = journal.lines.count + 1
         guard line.n == expected else { throw .differs(line: expected, what: "its number is \(line.n)") }
-        if rules.behaviour != behaviour { rules = InputRules(behaviour: behaviour) }
         if !line.input.isExternal { externalRun = ExternalRun() }
-        let effects = line.effectsIfUndone ?? (isRepeated(line) ? perform(line.input) : [])
-        guard current + 1 == line.record.step else {
-            let reasons = effects.compactMap(\.labFailure)
-            let place = "step \(line.record.step) is not entered"
-            throw .notCarriedOver(line: line.n, what: ([place] + reasons).joined(separator: ": "))
+        let before = records[current].score
+        var effects = line.effectsIfUndone ?? repeatInput(of: line)
+        keepScore(before, changingTo: (line.record.points, line.record.passed))
+        if line.input == .next, line.record.step == stepNumber + 1, stepNumber < plan.steps.count,
+            hasEnded(step: stepNumber)
+        {
+            effects += enterRecordedStep()
         }
-        try keepPassed(line, from: behaviour)
+        guard line.record.step == stepNumber else {
+            throw .differs(line: line.n, what: "step \(line.record.step) is not entered")
+        }
         journal.append(line)
         return effects
     }
 
-    /// `:next` is repeated only if it entered the next step in the recording, too.
-    private func isRepeated(_ line: JournalLine) -> Bool {
+    private mutating func repeatInput(of line: JournalLine) -> [Effect] {
         switch line.input {
-        case .replay: false
-        case .next: line.record.step == current + 2 || current + 1 == plan.steps.count
-        default: line.record.refused != true
+        case .replay: []
+        case .next: step.isReading && !hasPassed(step: stepNumber) ? check() : []
+        default: line.record.refused == true ? [] : perform(line.input)
         }
     }
 
-    /// Marks the step that passed with this line, even if the same inputs do not pass it under the present behaviour.
-    ///
-    /// A check that improved the step counts as the one that passed it.
-    private mutating func keepPassed(_ line: JournalLine, from behaviour: Int) throws(ReplayError) {
-        var kept = records.compactMap(\.kept)
-        let passed = line.record.passed
-        let givenUp: [StepRecord] = records.prefix(current).filter(\.isGivenUp)
-        let (total, step) = (
-            max(0, line.record.points) - givenUp.reduce(0) { $0 + $1.score.points }, passed &+ givenUp.count
-        )
-        let hasMorePoints = total > kept.reduce(0) { $0 + $1.points }
-        if line.input == .check, passed == kept.count, step == stepNumber, hasMorePoints { kept.removeLast() }
-        guard passed > kept.count else { return }
-        guard passed == kept.count + 1, step <= records.count else {
-            throw .differs(line: line.n, what: "it passes \(passed - kept.count) steps at once")
-        }
-        let claimed = total - kept.reduce(0) { $0 + $1.points }
-        let points = max(0, min(claimed, plan.steps[step - 1].points))
-        let score = records[step - 1].score
-        let isEarned = score.passed && score.points == points
-        let difference = ReplayDifference(
-            step: step, behaviour: behaviour, recordedPoints: points, points: score.points, passes: score.passed)
-        if !isEarned { records[step - 1].score = StepScore(passedWith: points) }
-        records[step - 1].kept = KeptPass(points: points, difference: isEarned ? nil : difference)
+    /// Changes the current step's score by as much as these totals differ from those of the journal's last line.
+    private mutating func keepScore(_ score: StepScore, changingTo totals: (points: Int, passed: Int)) {
+        let last = journal.lines.last?.record
+        let added = max(totals.points, 0) - max(last?.points ?? 0, 0)
+        let points = score.points + min(max(added, -score.points), step.points - score.points)
+        records[current].score.keep(points: points, passed: score.passed || totals.passed > last?.passed ?? 0)
     }
 
-    /// Adds the line after which the present behaviour applies.
+    /// A file that an earlier release wrote claims the result of its own replay, which can differ from the last line.
+    mutating func keepScore(of seal: Submission.Seal) {
+        keepScore(records[current].score, changingTo: (seal.points, seal.passed))
+    }
+
+    private mutating func enterRecordedStep() -> [Effect] {
+        let index = current
+        let effects = enterNext()
+        guard current == index else { return effects }
+        records[index].hasFailedNext = true
+        recover(entering: index + 1)
+        return [.entered(step: stepNumber)]
+    }
+
+    /// Enters a step from the solved state of the previous one, or else from the state that was reached.
+    mutating func recover(entering index: Int) {
+        if let solved = passingReferenceState, (try? enter(index, from: solved)) != nil { return }
+        if (try? enter(index, from: state)) != nil { return }
+        // The learner keeps their work even if the lab's setup no longer runs.
+        var unprepared = state
+        try? unprepared.prepare(plan.steps[index], of: plan.lab)
+        exercises = ExerciseState()
+        start(index, in: unprepared)
+    }
+
+    /// Adds the line after which `rules` apply.
     mutating func noteReplay(clock: Int64?) {
         externalRun = ExternalRun()
         journal.append(
             .replay(behaviour: rules.behaviour), at: state.now, clock: clock, record: record(of: []))
     }
 
-    /// Steps that count as passed because a journal of another behaviour says so, although their inputs give a
-    /// different result here.
-    package var unreplayedSteps: [ReplayDifference] { records.compactMap { $0.kept?.difference } }
+    /// The steps that count for more than their inputs earn under the present rules.
+    package var unconfirmedSteps: [UnconfirmedStep] {
+        zip(1..., records).compactMap { UnconfirmedStep(step: $0, score: $1.score) }
+    }
+
+    /// The numbers of the steps that are unconfirmed, or whose state the next step could not start from.
+    package var divergedSteps: [Int] {
+        let failed = zip(1..., records).filter(\.1.hasFailedNext).map(\.0)
+        return Set(failed + unconfirmedSteps.map(\.step)).sorted()
+    }
+
+    /// The recorded points that the replay has earned too.
+    var confirmedPoints: Int { records.reduce(0) { $0 + min($1.score.points, $1.score.replayedPoints) } }
+
+    /// Whether the replay has earned exactly what was recorded, without a recovery.
+    package var matchesRecord: Bool {
+        records.allSatisfy { record in
+            let score = record.score
+            let isSame =
+                score.passesInReplay == score.passed && (score.replayedPoints == score.points || !plan.mode.counts)
+            return isSame && !record.hasFailedNext
+        }
+    }
+
+    /// Whether the replay of the same journal in another edition has earned the same in every step.
+    package func hasSameReplay(as other: Session) -> Bool {
+        records.elementsEqual(other.records) { $0.score == $1.score && $0.hasFailedNext == $1.hasFailedNext }
+    }
 }

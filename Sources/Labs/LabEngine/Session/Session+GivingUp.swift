@@ -1,4 +1,5 @@
 import LabFormat
+import SimKernel
 
 extension Session {
     /// Ends the current step with the points that it has. The next step then starts from the reference state.
@@ -8,7 +9,7 @@ extension Session {
     mutating func giveUp() -> [Effect] {
         let effects: [Effect] = hasPassed(step: stepNumber) ? [] : check()
         if !hasPassed(step: stepNumber) { records[current].debrief = debriefOfSolution }
-        records[current].continuesFromReference = true
+        records[current].asksForReference = true
         guard hasGivenUp(step: stepNumber) else { return effects }
         return effects + [.gaveUp(step: stepNumber)] + (isFinished ? [.finished(points: points, of: plan.points)] : [])
     }
@@ -16,7 +17,16 @@ extension Session {
     var refusalAfterGivingUp: [Effect] { [.refused("You have given up this step.", isFinished ? .quit : .next)] }
 
     /// The state after all setups and first solutions up to and including the current step, with the learner's seed.
-    func referenceState() throws(SessionError) -> SessionState {
+    func referenceState() throws(SessionError) -> SessionState { try referenceSession().state }
+
+    /// The reference state; nil if the current step's solution does not pass.
+    var passingReferenceState: SessionState? {
+        guard let reference = try? referenceSession() else { return nil }
+        let passes = reference.step.isReading || reference.hasPassed(step: stepNumber) || reference.isDoneUnchecked
+        return passes ? reference.state : nil
+    }
+
+    private func referenceSession() throws(SessionError) -> Session {
         var header: JournalHeader = journal.header
         header.behaviour = rules.behaviour
         var reference = try Session(plan.lab, enhancements: [], identity: identity, mode: plan.mode, header: header)
@@ -24,7 +34,9 @@ extension Session {
             if index > 0 { try reference.enter(index) }
             _ = reference.play(reference.step.solutions.first)
         }
-        return reference.state
+        // The solution's commands are not the learner's, and an exam withholds them.
+        reference.state.historyBox.value.actions = []
+        return reference
     }
 
     /// Says whether the lab or the learner's inputs are the reason that the next step cannot start.

@@ -6,17 +6,22 @@ import SimKernel
 extension Session {
     /// Enters a step: runs its set-up, and saves the state that `start` refers to.
     mutating func enter(_ index: Int) throws(SessionError) {
-        let step = plan.steps[index]
-        var next = state
-        if index > 0, records[index - 1].continuesFromReference {
-            next = try referenceState()
-            // The solution's commands are not the learner's, and an exam withholds them.
-            next.historyBox.value.actions = []
-        }
-        try next.prepare(step, of: plan.lab)
+        guard index > 0, records[index - 1].continuesFromReference else { return try enter(index, from: state) }
+        if records[index - 1].needsRecovery { return recover(entering: index) }
+        try enter(index, from: referenceState())
+    }
+
+    mutating func enter(_ index: Int, from previous: SessionState) throws(SessionError) {
+        var next = previous
+        try next.prepare(plan.steps[index], of: plan.lab)
         exercises = try exercises.entering(index, of: self)
+        start(index, in: next)
+    }
+
+    /// Makes a step the current one, after its set-up has run.
+    mutating func start(_ index: Int, in prepared: SessionState) {
         records[current].debrief = currentDebrief
-        state = next
+        state = prepared
         records[current].replies = [:]
         current = index
         undoHistory = UndoHistory()

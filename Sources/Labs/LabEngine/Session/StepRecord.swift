@@ -14,10 +14,10 @@ struct StepRecord: Sendable, Hashable {
     var written: [QuestionID: [String]] = [:]
     /// What the best solution reaches at each goal; nil where no solution gives a number.
     var pars: [Double?] = []
-    /// The result recorded in a journal of another behaviour, if the step passed there.
-    var kept: KeptPass?
-    /// Whether the next step starts from the reference state instead of the learner's.
-    var continuesFromReference = false
+    /// Whether the learner has chosen to start the next step from the reference state. The step may still have passed.
+    var asksForReference: Bool = false
+    /// Whether a `:next` that an earlier release recorded has failed in the replay.
+    var hasFailedNext: Bool = false
     /// By the number of the shown command. Only the current step has any.
     var replies: [Int: LineReply] = [:]
     /// The `alert` block with its values at the step's start.
@@ -27,7 +27,11 @@ struct StepRecord: Sendable, Hashable {
     /// The step's files at its last passing check.
     var files: [StepFile] = []
 
-    var isGivenUp: Bool { continuesFromReference && !score.passed }
+    var isGivenUp: Bool { asksForReference && !score.passed }
+    /// Whether the step has only passed under the rules of an earlier release.
+    var needsRecovery: Bool { score.passed && !score.passesInReplay }
+    /// Whether the next step starts from the reference state instead of the learner's.
+    var continuesFromReference: Bool { asksForReference || needsRecovery }
 
     init(_ plan: StepPlan) {
         quizzes = plan.quizzes.map { _ in QuizRecord() }
@@ -54,28 +58,5 @@ package struct QuizRecord: Sendable, Hashable {
     /// Each wrong try halves what the quiz is worth, rounded down.
     func value(of points: Int) -> Int {
         wrongTries < Int.bitWidth - 1 ? points >> wrongTries : 0
-    }
-}
-
-/// A step that passed under another behaviour of the engine: it stays passed with the points that it earned there.
-struct KeptPass: Sendable, Hashable {
-    var points: Int
-    /// What the same inputs earn under the present behaviour; nil where it is the same.
-    var difference: ReplayDifference?
-}
-
-/// A step whose recorded inputs earn something else under the present behaviour.
-package struct ReplayDifference: Sendable, Hashable {
-    package var step: Int
-    /// The behaviour that recorded the inputs.
-    package var behaviour: Int
-    package var recordedPoints: Int
-    package var points: Int
-    package var passes: Bool
-}
-
-extension ReplayDifference: CustomStringConvertible {
-    package var description: String {
-        "step \(step) passed with \(recordedPoints) points, and now \(passes ? "earns \(points)" : "does not pass")"
     }
 }

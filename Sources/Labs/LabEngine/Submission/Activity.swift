@@ -22,6 +22,8 @@ package struct Activity: Sendable, Hashable, Codable {
     /// A hash of the inputs, and one of the inputs with their arrival times.
     package var inputsHash: String
     package var timedInputsHash: String
+    /// A hash of the first inputs with their times, which all copies of an attempt share.
+    package var startHash: String
     /// The points after each input that changed them, so that late work can be told apart.
     package var history: [Reached]
 
@@ -48,6 +50,8 @@ package struct Activity: Sendable, Hashable, Codable {
     }
 
     package static let maxPauseSeconds: Int64 = 600
+    /// Fewer inputs than this can have identical times by chance, as when a class follows its instructor.
+    package static let minTimedInputs: Int = 3
 
     /// `shown` are the commands that everybody sees, as `LabPlan.shownCommands` gives them.
     package init(_ lines: [JournalLine], shown: Set<String> = []) {
@@ -77,8 +81,9 @@ package struct Activity: Sendable, Hashable, Codable {
         failures = Self.failures(lines)
         let inputs = lines.compactMap { try? JSONLine.encode($0.input) }
         inputsHash = SHA256Text.of(inputs.joined(separator: "\n"))
-        timedInputsHash = SHA256Text.of(
-            zip(inputs, lines).map { "\($1.clock ?? 0) \($0)" }.joined(separator: "\n"))
+        let timed = zip(inputs, lines).map { "\($1.clock ?? 0) \($0)" }
+        timedInputsHash = SHA256Text.of(timed.joined(separator: "\n"))
+        startHash = SHA256Text.of(timed.prefix(Self.minTimedInputs).joined(separator: "\n"))
         history = Self.history(lines)
         reached = history.last { $0.points > 0 }?.clock
     }

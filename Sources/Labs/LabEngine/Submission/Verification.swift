@@ -19,7 +19,7 @@ package struct Verification: Sendable, Hashable, Codable {
     package var salt: String?
     package var labCase: String?
     package var inputs: Int?
-    /// The replayed points, not the claimed ones.
+    /// The points that a replay has confirmed, or that staff have accepted.
     package var points: Int?
     package var of: Int?
     package var steps: [StepResult]?
@@ -29,6 +29,8 @@ package struct Verification: Sendable, Hashable, Codable {
     package var written: WrittenWork?
     /// What a check at the deadline would have added; nil unless that was asked for.
     package var uncheckedPoints: Int?
+    /// Nil if the replay has earned every claim. Otherwise the work counts only if staff accept it.
+    package var unconfirmed: [UnconfirmedStep]?
 
     package struct StepResult: Sendable, Hashable, Codable {
         package var id: String
@@ -65,10 +67,11 @@ package struct Grading: Sendable {
 extension Grading {
     /// Replays a file against the editions that `find` gives for its header, the preferred one first.
     ///
-    /// The first edition in which it earns the claimed points is used. If there is none, the reason is that of the
-    /// first edition.
+    /// The first edition in which it earns the claimed points is used. If there is none, the result is that of the
+    /// first edition. With `acceptsClaim`, unconfirmed work is accepted with the points that it claims.
     package init<Editions: Sequence<GradingEdition>>(
-        _ bytes: [UInt8], checkingAt deadline: Int64? = nil, find: (JournalHeader) -> Editions
+        _ bytes: [UInt8], checkingAt deadline: Int64? = nil, acceptsClaim: Bool = false,
+        find: (JournalHeader) -> Editions
     ) {
         let submission: Submission
         do {
@@ -77,12 +80,13 @@ extension Grading {
             self.init(verification: .refused(error.description))
             return
         }
-        self.init(submission, checkingAt: deadline, find: find)
+        self.init(submission, checkingAt: deadline, acceptsClaim: acceptsClaim, find: find)
     }
 
     /// `watch` sees each replay, the accepted one last.
     package init<Editions: Sequence<GradingEdition>>(
-        _ submission: Submission, checkingAt deadline: Int64? = nil, find: (JournalHeader) -> Editions,
+        _ submission: Submission, checkingAt deadline: Int64? = nil, acceptsClaim: Bool = false,
+        find: (JournalHeader) -> Editions,
         watch: (Session, ReplayEvent) -> Void = { _, _ in }
     ) {
         if let reason = submission.reasonNotToCount {
@@ -94,23 +98,22 @@ extension Grading {
             self.init(verification: .refused(reason, submission))
             return
         }
-        var first: Grading?
+        var first: GradingEdition?
+        var fallback = Verification.refused(
+            "There is no lab \(submission.header.lab) here. Run verify in the folder that contains the labs, or pass that folder with --labs.",
+            submission)
         for edition in editions {
-            let grading = Grading(
-                verification: submission.verification(by: edition.edition, checkingAt: deadline, watch: watch),
-                source: edition.source)
-            if grading.verification.accepted {
-                self = grading
+            let verification = submission.verification(by: edition, checkingAt: deadline, watch: watch)
+            if verification.accepted {
+                self.init(verification: verification, source: edition.source)
                 return
             }
-            first = first ?? grading
+            if first == nil { (first, fallback) = (edition, verification) }
         }
-        self =
-            first
-            ?? Grading(
-                verification: .refused(
-                    "There is no lab \(submission.header.lab) here. Run verify in the folder that contains the labs, or pass that folder with --labs.",
-                    submission))
+        if let first, acceptsClaim, fallback.unconfirmed != nil {
+            fallback = submission.verification(by: first, checkingAt: deadline, acceptsClaim: true, watch: watch)
+        }
+        self.init(verification: fallback, source: first?.source)
     }
 }
 
@@ -138,50 +141,62 @@ extension Submission {
     }
 
     fileprivate func verification(
-        by graded: LabEdition, checkingAt deadline: Int64?, watch: (Session, ReplayEvent) -> Void
+        by graded: GradingEdition, checkingAt deadline: Int64?, acceptsClaim: Bool = false,
+        watch: (Session, ReplayEvent) -> Void
     ) -> Verification {
+        let lab = graded.edition.lab
+        // Lines of an earlier behaviour may record any points, and a deadline can fall on any line.
+        var replayed: [JournalLine] = []
+        // A draft keeps the time at which it was typed, even if it was committed after late inputs.
+        let lastOnTime = deadline.flatMap { due in lines.last { !$0.input.isWrite && $0.clock ?? .min <= due } }
+        var unchecked: Int?
+        var session: Session
+        let counting = { (session: Session) in acceptsClaim ? session.points : session.confirmedPoints }
         do {
-            // Lines of an earlier behaviour may record any points, and a deadline can fall on any line.
-            var replayed: [JournalLine] = []
-            // A draft keeps the time at which it was typed, even if it was committed after late inputs.
-            let lastOnTime = deadline.flatMap { due in lines.last { !$0.input.isWrite && $0.clock ?? .min <= due } }
-            var unchecked: Int?
-            let session = try Replay.session(
-                graded.lab, enhancements: graded.enhancements, header: header, lines: lines, explains: false
+            session = try Replay.session(
+                lab, enhancements: graded.edition.enhancements, header: header, lines: lines, explains: false
             ) {
                 watch($0, $1)
                 guard case .done(var line, _) = $1 else { return }
-                line.record.points = $0.points
+                line.record.points = counting($0)
                 replayed.append(line)
                 if line.n == lastOnTime?.n { unchecked = $0.uncheckedPoints(given: $0.currentVerdicts) }
             }
-            return reasonToRefuse(session).map { .refused($0, self) }
-                ?? result(session, lines: replayed, unchecked: unchecked)
         } catch {
-            guard case .otherLogic = error, let played = edition?.edition else {
-                return .refused(error.description, self)
-            }
-            return .refused(differences(of: played.lab, from: graded.lab) + gain(in: graded.lab), self)
+            guard case .otherLogic = error else { return .refused(error.description, self) }
+            return .refused(reasonInOtherEdition(graded), self)
         }
+        if Journal.needsUpgrade(header, lines), let last = replayed.indices.last {
+            session.keepScore(of: seal)
+            replayed[last].record.points = counting(session)
+        }
+        let claimed = [seal.points, seal.of, seal.passed, seal.steps]
+        guard claimed == [session.points, session.plan.points, session.passedSteps, session.plan.steps.count] else {
+            if graded.logic != header.logic { return .refused(reasonInOtherEdition(graded), self) }
+            return .refused(
+                "It claims \(seal.points) of \(seal.of) points, and replays to \(session.confirmedPoints) of \(session.plan.points). Hand in the file as shardlab submit wrote it.",
+                self)
+        }
+        let unconfirmed = session.unconfirmedSteps
+        var verification =
+            unconfirmed.isEmpty || acceptsClaim
+            ? result(session, lines: replayed, unchecked: unchecked)
+            : .refused(reasonNotToConfirm(unconfirmed, in: graded), self)
+        verification.unconfirmed = unconfirmed.isEmpty ? nil : unconfirmed
+        return verification
     }
 
-    /// Why a replay without an error is not accepted.
-    private func reasonToRefuse(_ session: Session) -> String? {
-        let claimed = [seal.points, seal.of, seal.passed, seal.steps]
-        let replayed = [session.points, session.plan.points, session.passedSteps, session.plan.steps.count]
-        let differences = session.unreplayedSteps
-        guard claimed != replayed || !differences.isEmpty else { return nil }
-        let recorded = Journal.behaviours(header, lines).last { $0 != Behaviour.current }
-        guard let behaviour = differences.first?.behaviour ?? recorded else {
-            return
-                "It claims \(seal.points) of \(seal.of) points, and replays to \(session.points) of \(session.plan.points). Hand in the file as shardlab submit wrote it."
+    private func reasonNotToConfirm(_ steps: [UnconfirmedStep], in graded: GradingEdition) -> String {
+        let behaviour = Journal.behaviours(header, lines).last { $0 < Behaviour.current } ?? header.behaviour
+        let edition = graded.logic == header.logic ? "" : " in another edition of the lab"
+        return "It was recorded by \(Release.name(withBehaviour: behaviour))\(edition), and \(steps.text)."
+    }
+
+    private func reasonInOtherEdition(_ graded: GradingEdition) -> String {
+        guard let played = edition?.edition else {
+            return ReplayError.otherLogic(lab: header.lab, journal: header.logic, current: graded.logic).description
         }
-        let what =
-            differences.isEmpty
-            ? "it claims \(seal.points) of \(seal.of) points, and now earns \(session.points) of \(session.plan.points)"
-            : differences.map(\.description).joined(separator: "; ")
-        return
-            "Some rules have changed since it was recorded: \(what). Verify it with \(Release.name(withBehaviour: behaviour)). \(Release.versionHint)"
+        return differences(of: played.lab, from: graded.edition.lab) + gain(in: graded.edition.lab)
     }
 
     private func differences(of played: Lab, from graded: Lab) -> String {
@@ -231,8 +246,11 @@ package struct GradingEdition: Sendable {
     package let source: String
     /// The hash of what decides points.
     package let logic: String
+    /// The behaviour of the last release that bundled it; nil if it is the instructor's.
+    package let bundledUntil: Int?
 
-    package init(_ edition: LabEdition, source: String) {
+    package init(_ edition: LabEdition, source: String, bundledUntil: Int? = nil) {
+        self.bundledUntil = bundledUntil
         self.edition = edition
         logic = edition.logic
         self.source = source

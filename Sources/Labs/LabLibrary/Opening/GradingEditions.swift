@@ -13,6 +13,8 @@ package final class GradingEditions: Sendable {
         var earlier: String?
         /// The labs to use from this folder; nil for all of them.
         var ids: Set<String>?
+        /// Set for the archive of a release.
+        var behaviour: Int?
     }
 
     /// The editions of a lab that have been read, and the sources that remain.
@@ -20,6 +22,8 @@ package final class GradingEditions: Sendable {
         var editions: [GradingEdition] = []
         var unread: ArraySlice<Source>
     }
+
+    private static let bundled: GradingEditions = GradingEditions(library: .bundled)
 
     private let sources: [Source]
     /// The search path in which enhancements are looked up.
@@ -47,13 +51,15 @@ package final class GradingEditions: Sendable {
         self.library = path
         let others = referenced.isEmpty ? [] : Array(Self.sources(of: path).dropFirst())
         sources =
-            [Source(labs: { named })] + others.map { Source(labs: $0.labs, earlier: $0.earlier, ids: referenced) }
+            [Source(labs: { named })]
+            + others.map { Source(labs: $0.labs, earlier: $0.earlier, ids: referenced, behaviour: $0.behaviour) }
     }
 
     private static func sources(of library: LabSearchPath) -> [Source] {
         let replaced: [Source] = library.packStores.flatMap { $0.replacedFolders() }.map(Self.replaced)
         let released: [Source] = LabsFolder.released.map { release in
-            Source(labs: { release.labs }, earlier: "shardlab \(release.version)")
+            let behaviour = Release.earlier.first { $0.version == release.version }?.behaviour
+            return Source(labs: { release.labs }, earlier: "shardlab \(release.version)", behaviour: behaviour)
         }
         return library.folders.map { folder in Source(labs: { folder }) } + replaced + released
     }
@@ -68,6 +74,20 @@ package final class GradingEditions: Sendable {
         let own: () -> [GradingEdition] = { self.edition(of: header.lab, logic: header.logic).map { [$0] } ?? [] }
         let others: () -> [GradingEdition] = { self.editions(of: header.lab).filter { $0.logic != header.logic } }
         return [own, others].lazy.flatMap { $0() }
+    }
+
+    /// The editions that a learner's file may be graded by, so that the learner cannot choose an easier one. A bundled
+    /// edition counts only if the instructor's lab does not replace it, and the work is not from a later release.
+    package func editions(forSubmitted header: JournalHeader) -> some Sequence<GradingEdition> {
+        editions(header).lazy.filter { edition in
+            edition.bundledUntil.map { header.behaviour <= $0 && !self.replacesBundled(header.lab) } ?? true
+        }
+    }
+
+    /// Whether the instructor has a lab with this id that is not just a copy of the bundled one.
+    private func replacesBundled(_ lab: String) -> Bool {
+        guard let current = edition(of: lab), current.bundledUntil == nil else { return false }
+        return current.logic != Self.bundled.edition(of: lab)?.logic
     }
 
     /// The known editions of a lab, the current one first. Each is listed once, even if several folders have it.
@@ -104,6 +124,8 @@ package final class GradingEditions: Sendable {
             case .pack(let name): "\(lab) of the pack \(name)"
             case .bundled: lab
             }
-        return GradingEdition(edition, source: source.earlier.map { "\(lab) of \($0)" } ?? current)
+        return GradingEdition(
+            edition, source: source.earlier.map { "\(lab) of \($0)" } ?? current,
+            bundledUntil: source.labs().origin == .bundled ? source.behaviour ?? Behaviour.current : nil)
     }
 }

@@ -137,6 +137,7 @@ struct JSONOutput: Sendable {
             `points`, `of`, whether it is `excused` or `overridden`, and the number of `ungradedAnswers`, if any
             """,
             "clockAhead": "true if the learner's clock was ahead of this machine's",
+            "doubt": "why it gets no grade until you decide, and the option that counts it",
             "openStep": """
             where unfinished work ends: `step`, `openTasks`, `doneNotChecked`, `stuck`, and the step's `inputs`, \
             `seconds`, `secondsWithoutProgress` and `errorsInARow`
@@ -145,10 +146,12 @@ struct JSONOutput: Sendable {
             "otherHelp":
                 "help in other attempts: `mode`, `attempt`, `practice`, `hints`, `revealedBlanks`, `solutions`, `givenUpSteps`",
             "result.accepted, .reason": "whether it is accepted; why not",
+            "result.unconfirmed":
+                "for work of an earlier release: each `step` whose `claimedPoints` or `claimedPass` exceeds its `replayedPoints` or `replayedPass`",
             "result.learner, .course, .lab, .mode": "as recorded when the attempt started",
             "result.recordedAs": "the name that the work was recorded under, if it was submitted under another",
             "result.attempt": "2 or more if the learner started the lab over",
-            "result.points, .of": "the points as replayed, and the maximum",
+            "result.points, .of": "the points as confirmed by the replay or by `--accept`, and the maximum",
             "result.steps": "for each step: `id`, `passed`, `points`, `of`, and `gaveUp` if it was given up",
             "result.written":
                 "if the lab has written questions: its `logic`, the `seed`, and the `questions`, each with an `id`, its points in `of`, and the `versions` of its answer",
@@ -156,7 +159,7 @@ struct JSONOutput: Sendable {
             "result.behaviour, .logic":
                 "the version of the simulation; a hash of the parts of the lab that affect scoring",
             "result.labCase": "the id of the learner's case",
-            "result.uncheckedPoints": "with `--count-unchecked`: what a check at the deadline would have added",
+            "result.uncheckedPoints": "after a deadline: what a check at the deadline would have added",
             "result.salt": "for work in a class: the value that gives its members their own numbers in the lab",
             "result.activity.began, .ended, .reached":
                 "the times of the first input, the last input, and the last change of points",
@@ -169,6 +172,7 @@ struct JSONOutput: Sendable {
             "result.activity.history": "`clock` and `points` after each change of points",
             "result.activity.inputsHash, .timedInputsHash":
                 "equal for identical inputs, and for identical inputs at identical times",
+            "result.activity.startHash": "equal for attempts whose first inputs and their times are identical",
         ])
 
     private static let learners = JSONOutput(

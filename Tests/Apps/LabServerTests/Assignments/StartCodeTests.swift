@@ -57,7 +57,7 @@ struct StartCodeTests {
         #expect(try await start(code: "K7M-4QD").status == 303)
     }
 
-    @Test("No other form gets around it", arguments: ["start", "line", "again", "check", "replay", "copy"])
+    @Test("No other form gets around it", arguments: ["start", "line", "again", "check", "copy"])
     func plainPost(action: String) async throws {
         try lab.assign(.exam) {
             $0.startCode = Self.code

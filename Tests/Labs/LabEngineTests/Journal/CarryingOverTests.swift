@@ -1,6 +1,7 @@
 import CloudPlatform
 import LabFormat
 import LabSandbox
+import SimKernel
 import Testing
 
 @testable import LabEngine
@@ -27,8 +28,9 @@ struct CarryingOverTests {
         return (header, lines)
     }
 
-    private func resumed(_ header: JournalHeader, _ lines: [JournalLine]) throws -> Session {
-        try Replay.resumed(Sample.lab(Shop.text), header: header, lines: lines, clock: 9)
+    private func resumed(_ header: JournalHeader, _ lines: [JournalLine], in text: String = Shop.text) throws -> Session
+    {
+        try Replay.resumed(LabEdition(lab: Sample.lab(text), enhancements: []), header: header, lines: lines, clock: 9)
     }
 
     private func verify(_ session: Session) throws -> Verification {
@@ -58,65 +60,93 @@ struct CarryingOverTests {
         let again = try Replay.session(
             Sample.lab(Shop.text), header: session.journal.header, lines: session.journal.lines)
         #expect(again.journal == session.journal)
-        #expect(again.unreplayedSteps.isEmpty)
+        #expect(again.matchesRecord)
         let verification = try verify(session)
         #expect(verification.reason == nil)
         #expect(verification.points == session.points)
     }
 
-    @Test("Work of an older engine is accepted if it earns the same, and refused with the reason if not")
-    func submitted() throws {
-        let lab = try Sample.lab(Shop.text)
-        func verify(_ header: JournalHeader, _ lines: [JournalLine]) throws -> Verification {
-            var session = try recorded()
-            session.journal = Journal(header: header)
-            for line in lines { session.journal.append(line) }
-            return Sample.verification(of: try Submission.text(of: session), by: lab)
-        }
-        let (header, lines) = foreign(try recorded())
-        let accepted = try verify(header, lines)
-        #expect(accepted.reason == nil)
-        #expect(accepted.points == 9)
-        #expect(accepted.behaviour == 0)
-        var altered = lines
-        altered[1].input = .command("db.items.findOne()")
-        #expect(
-            try verify(header, altered).reason?.contains("step 1 passed with 9 points, and now does not pass.") == true)
-        altered = lines
-        for index in altered.indices { altered[index].record.passed = 0 }
-        let unearned = try verify(header, Array(altered.prefix(2)))
-        #expect(
-            unearned.reason?.contains(
-                "Some rules have changed since it was recorded: it claims 9 of "
-            ) == true)
+    @Test("Work of an earlier release is accepted with its claim if it earns at least that", arguments: [9, 5])
+    func submitted(claim: Int) throws {
+        var (header, lines) = foreign(try recorded())
+        for index in 4..<lines.count { lines[index].record.points = claim }
+        let verification = try verify(Replay.session(Sample.lab(Shop.text), header: header, lines: lines))
+        #expect(verification.reason == nil)
+        #expect(verification.points == claim)
+        #expect(verification.activity?.history.last?.points == claim)
     }
 
-    @Test("A step that would not pass any more stays passed with its points, and verify names the release for it")
-    func unreplayed() throws {
+    @Test("A file that an earlier release wrote may claim what its own replay earned")
+    func resealed() throws {
+        var session = try recorded()
+        var (header, lines) = foreign(session)
+        lines = Array(lines.prefix(5))
+        (lines[4].record.points, lines[4].record.passed) = (0, 0)
+        session.journal = Journal(header: header)
+        for line in lines { session.journal.append(line) }
+        #expect(try verify(session).points == 9)
+        header.behaviour = 1
+        session.journal = Journal(header: header)
+        session.journal.append(lines[0])
+        #expect(try verify(session).unconfirmed?.map(\.replayedPoints) == [0])
+    }
+
+    @Test("A step that is no longer earned keeps its points, and the next one starts from its solution without help")
+    func unconfirmed() throws {
         var (header, lines) = foreign(try recorded(), behaviour: 9)
         lines[1].input = .command("db.items.findOne()")
-        let session = try resumed(header, lines)
-        #expect(session.hasPassed(step: 1))
+        var session = try resumed(header, lines)
+        #expect(session.hasPassed(step: 1) && !session.hasGivenUp(step: 1))
         #expect(session.points == 9)
-        #expect(session.stepNumber == 2)
-        #expect(session.unreplayedSteps.map(\.step) == [1])
+        #expect(session.divergedSteps == [1])
+        #expect(session.state.historyBox.value.actions.isEmpty)
+        #expect(Self.output(session.type(.command("db.items.countDocuments()"))) == "3")
         let verification = try verify(session)
-        #expect(!verification.accepted)
+        #expect(!verification.accepted && verification.points == nil)
         #expect(
             verification.reason
-                == "Some rules have changed since it was recorded: step 1 passed with 9 points, and now does not pass. Verify it with shardlab 0.2.0. Run \"shardlab version\" to see which one you have."
+                == "It was recorded by shardlab 0.2.0, and step 1 claims 9 points, but its replay earns 4 and does not pass."
         )
     }
 
-    @Test("A recorded step keeps at most the points that it has in the lab")
+    @Test(
+        "If the solution or the next setup fails, the attempt continues from the state that was reached",
+        arguments: [
+            ("countDocuments() == 3 ", "countDocuments() == 9 "),
+            ("## Read on\n", "## Read on\n\n```shell setup\ndb.items.insertOne({ _id: 0 })\n```\n"),
+        ])
+    func unsolvable(old: String, new: String) throws {
+        var (header, lines) = foreign(try recorded())
+        lines[1].input = .command("db.items.insertOne({ _id: 1, size: 'own' })")
+        var session = try resumed(header, lines, in: Shop.text.replacing(old, with: new))
+        #expect([session.stepNumber, session.points] == [2, 9])
+        #expect(session.divergedSteps == [1])
+        #expect(Self.output(session.type(.command("db.items.findOne({ _id: 1 }).size"))) == "own")
+    }
+
+    @Test("A recorded step keeps at most the points that it has in the lab, and cannot be skipped")
     func claimed() throws {
         var (header, lines) = foreign(try recorded())
-        for index in 4..<lines.count { lines[index].record.points = 1_000 }
+        for index in 4..<lines.count { lines[index].record.points = .max }
         #expect(try resumed(header, lines).points == 10)
-        lines[1].record.passed = 3
-        #expect(throws: ReplayError.differs(line: 2, what: "it passes 3 steps at once")) {
-            try resumed(header, lines)
-        }
+        for index in lines.indices { lines[index].record.passed = 0 }
+        #expect(throws: ReplayError.differs(line: 6, what: "step 2 is not entered")) { try resumed(header, lines) }
+    }
+
+    @Test("Help after the upgrade is deducted from the recorded points, and earlier help stays deducted")
+    func help() throws {
+        var first = try Shop.session()
+        first.type(.hint, .answer(1, "1"), .check)
+        var (header, lines) = foreign(first)
+        lines[2].record.points = 6
+        var session = try resumed(header, lines)
+        session.type(.check)
+        #expect(session.points == 6)
+        session.type(.hint)
+        #expect(session.points == 5)
+        session.type(Shop.items + [.check])
+        #expect(session.points == 8)
+        #expect(session.unconfirmedSteps.isEmpty)
     }
 
     @Test("An unfinished step stays unfinished, and points spent on hints stay spent")
@@ -145,21 +175,17 @@ struct CarryingOverTests {
         }
     }
 
-    @Test("An engine with an older behaviour says how far it can replay, and which behaviour the rest needs")
-    func earlierEngine() throws {
+    @Test("A journal that a newer release has continued is refused")
+    func newer() throws {
         var session = try recorded()
         var line = try #require(session.journal.lines.last)
         line.n += 1
         line.input = .replay(behaviour: 77)
         session.journal.append(line)
-        #expect(
-            throws: ReplayError.continuesElsewhere(
-                lines: 6, passed: 1, points: 9, journal: 77, engine: Behaviour.current)
-        ) {
-            try Replay.session(
-                Sample.lab(Shop.text), header: session.journal.header, lines: session.journal.lines)
+        #expect(throws: ReplayError.laterBehaviour(journal: 77, engine: Behaviour.current)) {
+            try resumed(session.journal.header, session.journal.lines)
         }
-        #expect(try verify(session).reason?.contains("The rest needs a newer shardlab (behaviour 77).") == true)
+        #expect(try verify(session).reason?.contains("recorded by a newer shardlab") == true)
     }
 
     @Test("An undo under behaviour 8 reverts the preceding read; the next undo follows the current rules")
@@ -170,25 +196,26 @@ struct CarryingOverTests {
         let (header, lines) = foreign(old, behaviour: 8)
         var session = try resumed(header, lines)
         #expect(session.points == 10)
-        #expect(session.unreplayedSteps.isEmpty)
+        #expect(session.matchesRecord)
         #expect(
             session.type(.command("db.items.findOne()"), .undo(1))
                 == [.undone(inputs: ["db.items.insertOne({ _id: 2 })"])])
     }
 
+    private static func output(_ effects: [Effect]) -> String? {
+        effects.lazy.compactMap { if case .output(let text, _) = $0 { text } else { nil } }.first
+    }
+
     /// The output of commands, replayed as lines of a behaviour, and then of the last one typed again.
     private func outputs(of commands: [String], behaviour: Int) throws -> (replayed: String?, typed: String?) {
-        func output(_ effects: [Effect]) -> String? {
-            effects.lazy.compactMap { if case .output(let text, _) = $0 { text } else { nil } }.first
-        }
         var old = try Shop.session()
         old.type(commands.map(Input.command))
         let (header, lines) = foreign(old, behaviour: behaviour)
         var replayed: String?
         var session = try Replay.session(Sample.lab(Shop.text), header: header, lines: lines) { _, event in
-            if case .done(_, let effects) = event { replayed = output(effects) }
+            if case .done(_, let effects) = event { replayed = Self.output(effects) }
         }
-        return (replayed, output(session.type(.command(try #require(commands.last)))))
+        return (replayed, Self.output(session.type(.command(try #require(commands.last)))))
     }
 
     @Test("Lines of behaviour 7 see the tiers of 0.1.0; later lines see the current ones")

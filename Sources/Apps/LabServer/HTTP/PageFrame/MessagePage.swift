@@ -22,19 +22,6 @@ package enum MessagePage {
         return page("Temporarily unavailable", "<p class=\"lead\" role=\"alert\">\(text)</p>\(retry)\(unsaved)")
     }
 
-    /// Offers to continue work that an earlier version recorded.
-    static func replay(_ offer: String, at path: String) -> String {
-        page(
-            "Continue your work",
-            """
-            <p class="lead">\(offer)</p>
-            <form class="buttons" method="post" action="\(url: path)">
-              <button class="main" name="do" value="replay">Replay and continue</button>
-              <a class="button" href="\(url: "/")">Not now</a>
-            </form>
-            """)
-    }
-
     /// Asks in which class to open a lab. `part` is a page below the lab's.
     static func classChoice(_ classes: [LabClass], for address: LabAddress, part: String) -> String {
         let links: [Markup] = classes.map { labClass in

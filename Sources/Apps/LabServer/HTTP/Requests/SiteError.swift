@@ -55,8 +55,6 @@ package struct SiteError: Error {
         switch error {
         case .progress(let error): self.init(error)
         case .session(let error): self.init(.conflict, error.message)
-        case .offersReplay:
-            self.init(.conflict, "Your saved work is from an earlier version. Reload the page to continue.")
         case .replay, .logicLost, .interrupted:
             self.init(
                 .conflict, "Your saved work on this lab cannot be restored. The server's log has the details.",

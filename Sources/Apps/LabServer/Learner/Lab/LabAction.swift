@@ -13,7 +13,7 @@ struct LabAction: Sendable {
         case demonstrate, back, mistake
         case copy
         case leaveCopy = "leave-copy"
-        case start, again, resume, replay
+        case start, again, resume
         case newEdition = "new-edition"
         case giveUp = "give-up"
         case exercise, stop, restart, write, code, form
@@ -86,7 +86,6 @@ struct LabAction: Sendable {
         case .start: Outcome(live: try await attempt.view().live)
         case .again: Outcome(live: try await attempt.startOver(version: version, isRepeated: isRepeated))
         case .resume: try await resume(Int64(fields["attempt"] ?? "") ?? 0)
-        case .replay: Outcome(live: try await attempt.view(replaying: true).live)
         case .exercise:
             Outcome(live: try await attempt.view().live, exerciseAnswers: fields, shownStep: fields.number("step"))
         case .stop: try await stop()
@@ -111,7 +110,7 @@ struct LabAction: Sendable {
         case .code: "#editor-\(number)"
         case .line, .stop: "#command"
         case .copy, .leaveCopy, .demonstrate, .back, .mistake: "#sandbox"
-        case .next, .start, .again, .resume, .replay, .newEdition, .exercise, nil: ""
+        case .next, .start, .again, .resume, .newEdition, .exercise, nil: ""
         }
     }
 

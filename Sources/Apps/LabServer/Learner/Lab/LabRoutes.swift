@@ -102,8 +102,6 @@ struct LabRoutes: Sendable {
             }
         } catch {
             switch error {
-            case .attempt(.offersReplay(let offer)):
-                return .page(MessagePage.replay(offer.description, at: visit.address.path()))
             case .outOfMemory, .timedOut:
                 return .page(
                     MessagePage.startOver(MessagePage.tooLarge, at: visit.address), status: .serviceUnavailable)

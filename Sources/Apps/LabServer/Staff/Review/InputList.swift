@@ -65,20 +65,24 @@ struct InputList {
         let block = inputs.dropFirst(first).prefix(Self.blockSize)
         let dates = review.work.dates
         var rows: [Markup] = first > 0 ? [note("<a href=\"\(url: path(first))\">Earlier inputs</a>")] : []
+        if first == 0, review.replay.live.session.journal.header.behaviour < Behaviour.current {
+            rows.append(
+                note("Begun in an earlier release. The points are the recorded ones; the outputs were computed again."))
+        }
         var previous: ReviewedInput?
         for input in block where !isContinued(input, in: block) {
             let day = Self.day(of: input, dates)
             if input.step != previous?.step || day != previous.flatMap({ Self.day(of: $0, dates) }) {
                 rows.append("<li class=\"group\"><b>Step \(input.step)</b> <span>\(day ?? "")</span></li>")
             }
-            rows.append(row(input, time: input.clock.map(dates.time) ?? ""))
+            rows.append(row(input))
             previous = input
         }
         if block.endIndex < inputs.count {
             rows.append(note("<a href=\"\(url: path(block.endIndex + 1))\">Later inputs</a>"))
-        } else if review.replay.unreplayedInputs > 0 {
-            let count = counted(review.replay.unreplayedInputs, "further input")
-            rows.append(note("\(count) cannot be replayed by this version."))
+        } else if case let rest = review.replay.unreplayedInputs, !rest.isEmpty {
+            rows.append(note("\(counted(rest.count, "further input")) cannot be replayed by this version:"))
+            rows += rest.map { "<li class=\"unreplayed\"><p>\(summary(of: $0))</p>\(verdicts(of: $0))</li>" }
         } else if inputs.isEmpty {
             rows.append(note("The lab was opened, but nothing has been entered."))
         }
@@ -96,16 +100,29 @@ struct InputList {
 
     private func note(_ content: Markup) -> Markup { "<li class=\"remark\">\(content)</li>" }
 
-    private func row(_ input: ReviewedInput, time: String) -> Markup {
+    private func row(_ input: ReviewedInput) -> Markup {
         let mark: Markup = input.number == position ? " aria-current=\"true\"" : ""
         return """
             <li id="input-\(input.number)">
               <a href="\(url: path(input.number))"\(mark)>
-                <span class="time">\(time)</span> <code
-                  translate="no">\(HelpQuestion.excerpt(of: input.text))</code> \(input.outcome.map(Self.tag))
-              </a>
+                \(summary(of: input))
+              </a>\(verdicts(of: input))
             </li>
             """
+    }
+
+    private func summary(of input: ReviewedInput) -> Markup {
+        let change = (input.addedPoints > 0 ? "+" : "") + counted(input.addedPoints, "point")
+        let showsPoints = input.addedPoints != 0 && !review.work.address.hidesName
+        return """
+            <span class="time">\(input.clock.map(review.work.dates.time) ?? "")</span> <code
+              translate="no">\(HelpQuestion.excerpt(of: input.text))</code>\(if: showsPoints, " <span class=\"time\">\(change)</span>") \(input.outcome.map(Self.tag))
+            """
+    }
+
+    private func verdicts(of input: ReviewedInput) -> Markup? {
+        let items: [Markup] = input.verdicts.map { "<li>\($0.holds ? "Held" : "Failed"): \($0.title)</li>" }
+        return items.isEmpty ? nil : "<ul class=\"recorded\" role=\"list\">\(items)</ul>"
     }
 
     private static func tag(_ outcome: ReviewedInput.Outcome) -> Markup {

@@ -42,7 +42,8 @@ struct UploadPage {
     private var facts: [(String, String)] {
         let result = upload.result
         var facts: [(String, String?)] = [
-            ("File", upload.fileName), ("Uploaded", dates.text(upload.uploaded)), ("Problem", result?.problem),
+            ("File", upload.fileName), ("Uploaded", dates.text(upload.uploaded)),
+            ("Problem", upload.doubt(in: schedule) ?? result?.problem),
             ("Name in the file", result?.learner), ("Learner", learners.first { $0.id == upload.person }?.name),
             ("Lab", result?.lab.map(catalogue.title)),
         ]

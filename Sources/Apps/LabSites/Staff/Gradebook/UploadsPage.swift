@@ -70,10 +70,11 @@ struct UploadsPage {
               advance. Count individual files here, or all of them in
               <a href="\(url: address.path("settings"))">Settings</a>.</p>
             """
-        let has = { (state: UploadState) in membership.canGrade && rows.contains { $0.state == state } }
+        let isFromHome = rows.contains { $0.state == .fromHome && $0.upload.doubt(in: schedule) == nil }
+        let hasRefused = rows.contains { $0.state == .refused }
         return """
             <section class="card listing">
-              <header><h2 id="files">\(counted(uploads.count, "file"))</h2>\(if: has(.refused), clear)\(if: has(.fromHome), setting)</header>
+              <header><h2 id="files">\(counted(uploads.count, "file"))</h2>\(if: membership.canGrade && hasRefused, clear)\(if: membership.canGrade && isFromHome, setting)</header>
               <div class="sheet" tabindex="0" role="region" aria-labelledby="files"><table>
                 <thead><tr><th scope="col">File</th><th scope="col">Learner</th><th scope="col">Lab</th>
                   <th scope="col" class="number">Points</th><th scope="col">Status</th><td></td></tr></thead>
@@ -90,7 +91,8 @@ struct UploadsPage {
             upload.person.flatMap { names[$0] }.map(Markup.text)
             ?? "<span class=\"dim\">\(result?.learner ?? "")</span>"
         let points: String = best?.pointsText ?? ""
-        let note: String = result?.problem ?? (best?.isFromHome == true ? "from home" : "")
+        let note: String =
+            upload.doubt(in: schedule) ?? result?.problem ?? (best?.isFromHome == true ? "from home" : "")
         return """
             <tr id="upload-\(upload.id)">
               <th scope="row" class="file-name"><a href="\(url: address.upload(upload.id))">\(upload.shortName)</a></th>

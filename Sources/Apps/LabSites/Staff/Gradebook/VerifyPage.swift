@@ -100,8 +100,8 @@ struct VerifyPage {
         """
         <section class="card listing">
           <header><h2 id="differences">Attempts that differ</h2>
-            <p class="dim">Either the stored work was altered, or the lab has changed since.
-              The recorded points still count, unless the work was done in a modified copy of the lab.</p></header>
+            <p class="dim">Either the stored work was altered, or the lab or ShardLab has changed since.
+              The recorded points still count. In a modified copy of the lab, only those that were verified earlier do.</p></header>
           <div class="sheet" tabindex="0" role="region" aria-labelledby="differences"><table>
             <thead><tr><th scope="col">Learner</th><th scope="col">Lab</th>
               <th scope="col" class="number">Recorded points</th><th scope="col">Why</th></tr></thead>

@@ -5,8 +5,8 @@ import SystemIO
 package struct GradebookExport {
     package let table: GradebookTable
     package let remarks: [String]
-    /// For standard error.
-    package private(set) var warning: String?
+    /// Whether work was left out because it may belong to somebody on the roster, which only `--match` can decide.
+    package private(set) var needsMatches: Bool = false
     private let isSpreadsheet: Bool
     private let isImport: Bool
 
@@ -57,7 +57,7 @@ package struct GradebookExport {
         if let problem = text.firstProblem { throw PlainError(([problem] + warnings).joined(separator: " ")) }
         table = try text.plan.table()
         self.remarks = remarks + text.remarks + warnings
-        warning = text.keptLowerGrades
+        needsMatches = text.plan.people.contains { !$0.row.scores.isEmpty && !$0.match.candidates.isEmpty }
     }
 
     private static func remarks(

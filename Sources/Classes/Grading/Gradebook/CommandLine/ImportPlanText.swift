@@ -20,21 +20,13 @@ struct ImportPlanText {
             case .noSuchColumn: "Available columns: \(listed(plan.roster.gradeColumns.map { "\"\($0.title)\"" }))."
             case .sameColumn: "Choose another with --column."
             case .invalidMaximum: "Export the gradebook again, or use --max-points."
-            case .notPoints: nil
+            case .notPoints, .skippedByCanvas: nil
             }
         return problem.message + (remedy.map { " " + $0 } ?? "")
     }
 
     var remarks: [String] {
         matched + skipped + plan.columns.flatMap { [destination(of: $0)] + conflicts(in: $0) + gradesAtRisk(in: $0) }
-    }
-
-    /// Version 0.4.0 raised these grades by default, so scripts that were written for it must be told.
-    var keptLowerGrades: String? {
-        let count: Int = plan.conflicts.count { $0.kind == .lower && !$0.isOverwritten }
-        guard count > 0 else { return nil }
-        return "Kept \(counted(count, "grade")) in the roster although the work has more points. "
-            + "To replace lower grades, pass --raise-grades."
     }
 
     /// Remarks on the matches that the instructor should review.
@@ -112,7 +104,7 @@ struct ImportPlanText {
             }
         }
         return remark("Excused from \(lab), left unchanged", excused)
-            + remark("Kept existing grades for \(lab) (use --overwrite-grades to replace them)", kept)
+            + remark("Kept existing grades for \(lab) (use --overwrite-grades or --raise-grades to replace them)", kept)
             + remark(
                 "\(plan.conflicts.contains { $0.kind == .ours || $0.kind == .lower } ? "Changed" : "Lowered or replaced") grades for \(lab)",
                 replaced)

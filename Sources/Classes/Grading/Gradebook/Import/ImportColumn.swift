@@ -20,9 +20,20 @@ package struct ImportColumn: Sendable {
     /// The cell for Canvas's row "Points Possible".
     private(set) var possible = ""
 
+    /// Canvas's importer takes any column whose title contains one of these for a total.
+    private static let canvasTotals: [String] = [
+        "Current Score", "Current Points", "Current Grade", "Final Score", "Final Points", "Final Grade",
+        "Override Score", "Override Grade", "Override Status",
+    ]
+
     init(_ lab: Gradebook.Lab, in roster: Roster, choices: ImportChoices) {
         self.lab = lab
         choose(choices.columns[lab.id], in: roster)
+        if roster.platform == .canvas, let existing,
+            let phrase = Self.canvasTotals.first(where: existing.title.contains)
+        {
+            problem = .skippedByCanvas(existing, phrase: phrase)
+        }
         let exported = existing.map(roster.grades.maximum) ?? ""
         if let chosen = choices.maximum(of: lab.id) {
             (maximum, possible) = (chosen, Points.text(chosen, decimalComma: roster.grades.usesDecimalComma))

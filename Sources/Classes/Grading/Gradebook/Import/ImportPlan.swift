@@ -155,6 +155,7 @@ package enum ImportProblem: Error, Sendable, Hashable {
     /// Moodle stops an import at the first value that is not a number.
     case notPoints(Roster.Column)
     case invalidMaximum(Roster.Column, cell: String)
+    case skippedByCanvas(Roster.Column, phrase: String)
 
     package var message: String {
         switch self {
@@ -168,6 +169,8 @@ package enum ImportProblem: Error, Sendable, Hashable {
             "Moodle cannot import the grades in \"\(column.title)\". Export the gradebook again with the display type Real."
         case .invalidMaximum(let column, let cell):
             "Points Possible for \"\(column.title)\" is not a number: \(cell)."
+        case .skippedByCanvas(let column, let phrase):
+            "Canvas does not import the column \"\(column.title)\", because its name contains \"\(phrase)\". Rename the assignment, and export the gradebook again."
         }
     }
 }
