@@ -273,8 +273,12 @@ def start_exams(server, folder):
     for entry in recorded(folder, "codes.json") if (folder / "codes.json").exists() else []:
         if "learner" in entry:
             learner, path = signed_in(server, folder, entry["learner"]), f"/labs/{entry['lab']}/assignment"
-            assert learner.post(path, {"do": "start", "code": entry["replaced"]}, status=None).status != 303
-            learner.post(path, {"do": "start", "code": entry["code"]})
+            for code, status in (entry["replaced"], 403), (entry["code"], 303):
+                fields = {"do": "start", "start-code": code}
+                response = learner.post(path, fields, status=None)
+                if response.status == 307:
+                    response = learner.post(response.headers["Location"], fields, status=None)
+                assert response.status == status, code
 
 
 def test_exams_keep_their_start_codes(server, folder, codes):
