@@ -47,7 +47,7 @@ package struct ClassCopy: Sendable {
     }
 
     func addPacks(clock: Int64, _ db: Database) throws {
-        let columns = "name, file_name, digest, size, state, uploader_classes, report"
+        let columns = "name, file_name, digest, size, state, uploader_classes, report, is_legacy"
         for pack in packs {
             let known = try ClassStore.packs(where: "class = ? AND state <> 'rejected'", [target], db)
             try ClassStore.checkLimits(adding: pack.sizeBytes, named: pack.name, to: known, db)

@@ -61,7 +61,7 @@ struct InputRules: Sendable {
 
 extension Lab {
     /// Whether an answer's change counts even if the answer ends with a read.
-    var gradesAllWrites: Bool { isWritten(for: [0, 10, 0]) }
+    var gradesAllWrites: Bool { legacy?.gradesAllWrites != false }
 
     /// Whether this is scale-up/overview as released in 0.1.0, under any name. Its checks contain the cache sizes of that
     /// release, so it cannot be solved with others.

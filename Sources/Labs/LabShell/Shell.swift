@@ -35,12 +35,6 @@ package struct Shell: Sendable {
         set { state.client.database = newValue }
     }
 
-    /// Whether a rule file loads although ShardLab cannot expand one of its labels.
-    package var keepsUnsupportedLabels: Bool {
-        get { state.keepsUnsupportedLabels }
-        set { state.keepsUnsupportedLabels = newValue }
-    }
-
     /// The names that the learner declared.
     package var variableNames: [String] {
         guard case .scope(let scope) = state.heap[state.globals] else { return [] }

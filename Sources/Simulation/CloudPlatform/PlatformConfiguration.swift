@@ -21,18 +21,18 @@ package struct PlatformConfiguration: Sendable, Hashable {
     }
 }
 
-/// Refinements of the models that a lab has to turn on, because released labs depend on the defaults.
+/// Settings of the models.
 package struct ModelOptions: Sendable, Hashable {
     /// Whether the operating system caches data that does not fit in the storage engine's cache.
-    package var hasFilesystemCache = false
-    package var keepsFileSizes = false
-    package var hasRealisticOplog: Bool = false
-    package var hasOplogDiffs: Bool = false
+    package var hasFilesystemCache = true
+    package var keepsFileSizes = true
+    package var hasRealisticOplog: Bool = true
+    package var hasOplogDiffs: Bool = true
     package var hasFileOwners: Bool = false
-    package var hasRealisticProcesses: Bool = false
+    package var hasRealisticProcesses: Bool = true
     package var hasPrometheus: Bool = false
-    /// The version of shard_test.py.
-    package var loadTestVersion = 1
+    /// The version of shard_test.py. Only legacy editions have version 1.
+    package var loadTestVersion = 2
 
     package static let loadTestVersions = 1...2
 

@@ -116,7 +116,7 @@ package struct Sandbox: Sendable {
         return cluster.violations + cluster.chunkViolations + platform.violations
     }
 
-    package mutating func useStrictRisks() { cluster.useStrictRisks() }
+    package mutating func useNarrowRisks() { cluster.useNarrowRisks() }
 
     package var riskCauses: [RiskCause] { platform.riskCauses(in: cluster) }
     /// The part of `riskCauses` that is cheap enough to list after every input.

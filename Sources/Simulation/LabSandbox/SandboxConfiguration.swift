@@ -57,11 +57,10 @@ package struct SandboxConfiguration: Sendable, Hashable {
         self.maxLifetime = maxLifetime
     }
 
-    /// The keys that `init(parameters:)` knows.
+    /// The keys of a lab file. `init(parameters:)` also knows those of legacy editions.
     package static let keys = [
         "shards", "replicas", "tier", "region", "regions", "names", "routers", "auth", "hosts", "filesystemCache",
-        "keepFileSizes", "realisticOplog", "loadTest", "indexBuildRate", "compose", "files", "settle", "localhost",
-        "realisticProcesses", "fileOwners", "oplogDiffs", "prometheus",
+        "realisticOplog", "indexBuildRate", "compose", "files", "settle", "localhost", "fileOwners", "prometheus",
     ]
 
     package init(parameters: BSONDocument) throws(SandboxProblem) {

@@ -22,13 +22,7 @@ package enum RiskKind: String, Sendable, CaseIterable {
     case scalerAtLimit = "scaler-at-limit"
     case diagnosticsOn = "diagnostics-on"
 
-    /// The kinds that `risks()` reports without `all`. Released labs check its result, so this set cannot grow.
-    package static let basic: Set<RiskKind> = [
-        .singleCopy, .weakWriteConcern, .lockedOut, .openAccess, .emptyKeyField, .balancerOff, .scatterGather,
-        .noHeadroom, .reshardUnderLoad, .retryAmplification, .fragileHealthCheck,
-    ]
-
-    /// The kinds that are not trade-offs, and that a lab rejects by default.
+    /// The kinds that are not trade-offs, and that every lab rejects.
     package static let harms: [RiskKind] = [
         .singleCopy, .forcedReconfig, .outage, .noFailover, .memberDown, .lockedOut, .openAccess, .emptyKeyField,
         .droppedIndex, .balancerOff, .diagnosticsOn,
@@ -64,7 +58,7 @@ package enum RiskKind: String, Sendable, CaseIterable {
                 source: Self.manual + "tutorial/perform-maintenance-on-replica-set-members/")
         case .weakWriteConcern:
             Definition(
-                condition: "a `w` below the majority is the default, or is used by a running load or a single write †",
+                condition: "a `w` below the majority is the default, or is used by a running load or a single write",
                 advice: "A failover can lose such writes without an error. Use w: \"majority\" for data that matters.",
                 source: Self.manual + "core/replica-set-rollbacks/")
         case .forcedReconfig:

@@ -23,11 +23,21 @@ package enum LintPaths {
         return found.sorted()
     }
 
-    /// The diagnostics of one folder, such as a pack's.
+    /// The diagnostics of one folder, such as a pack's. A legacy pack has only the errors that keep it from loading.
     package static func diagnostics(
         of folder: LabsFolder, in library: LabSearchPath
     ) throws(AuthoringError) -> [Diagnostic] {
-        lint(try fromLibrary(folder.library()), in: library)
+        let files = try fromLibrary(folder.library())
+        let diagnostics = lint(files, in: library)
+        guard folder.isLegacy else { return diagnostics }
+        let parsing =
+            files.labs.flatMap(\.diagnostics) + files.enhancementFiles.flatMap(\.diagnostics)
+            + files.courses.flatMap(\.diagnostics)
+        return diagnostics.map { diagnostic in
+            var diagnostic = diagnostic
+            if !parsing.contains(diagnostic) { diagnostic.severity = .warning }
+            return diagnostic
+        }
     }
 
     /// The diagnostics of a lab's file and of the enhancements beside it, sorted.

@@ -50,6 +50,17 @@ final class MigrationTests {
         }
     }
 
+    @Test("Stored editions are marked, and keep their hashes", arguments: ["0.6.0", "0.11.0", "0.13.0"])
+    func editions(version: String) throws {
+        try released(version).write(to: file)
+        let store = try DataStore(folder: folder)
+        for hash: String in try rows("SELECT hash FROM logic").map({ $0[0] }) {
+            let texts = try #require(try store.texts(logic: hash))
+            #expect(texts.isLegacy && texts.edition?.logic == hash, "\(texts.path)")
+        }
+        #expect(try rows("SELECT id FROM pack WHERE NOT is_legacy").isEmpty)
+    }
+
     @Test("Links and cookies still work, and their tokens are no longer in the folder")
     func links() throws {
         let links = try releasedLinks()

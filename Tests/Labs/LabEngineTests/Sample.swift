@@ -25,8 +25,8 @@ enum Sample {
         """
 
     /// Parses a lab; a diagnostic fails the test.
-    static func lab(_ text: String) throws -> Lab {
-        let parsed = parseLab(text: text, path: "labs/sample/sample.md")
+    static func lab(_ text: String, isLegacy: Bool = false) throws -> Lab {
+        let parsed = parseLab(bytes: Array(text.utf8), path: "labs/sample/sample.md", isLegacy: isLegacy)
         let errors = parsed.diagnostics.filter { $0.severity == .error }
         #expect(errors.map(\.rendered) == [])
         return try #require(parsed.lab)

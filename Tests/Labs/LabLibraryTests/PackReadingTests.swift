@@ -32,6 +32,11 @@ import Testing
         #expect(bytes[10..<14] == [0, 0, 0x21, 0])
     }
 
+    @Test func aPlainZipFileIsLegacyOnlyIfItsStoreSaysSo() throws {
+        #expect(try !read([Self.lab]).folder.isLegacy)
+        #expect(try Pack(bytes: ZipFile.bytes([Self.lab]), fileName: "x.zip", isLegacy: true).folder.isLegacy)
+    }
+
     @Test func plainZipFilesWorkAsEachSystemWritesThem() throws {
         let (markdown, image) = ("t/a.md", "t/images/\u{E9}.png")
         let folder = Entry("labs/", "", mode: S_IFDIR)
@@ -86,7 +91,7 @@ import Testing
             ((1...200).map { Entry("labs/t/\($0).md", "") }, "more than 200 Markdown files"),
             ((1...2_000).map { Entry("labs/t/\($0)", "") }, "more than 2000 files"),
             ([manifest("{")], "Its shardlab-pack.json is missing or damaged"),
-            ([manifest(#"{"format": 2, "name": {}}"#)], "It uses pack format 2"),
+            ([manifest(#"{"format": 3, "name": {}}"#)], "It uses pack format 3"),
             ([manifest(#"{"format": 1, "name": "../x"}"#)], #""../x" is not a valid pack name"#),
         ]
         for (entries, reason) in cases {

@@ -11,7 +11,7 @@ import Testing
     private var sandbox: Sandbox
 
     init() throws {
-        sandbox = Sandbox(try SandboxConfiguration(parameters: ["tier": "M30", "keepFileSizes": true]), seed: 1)
+        sandbox = Sandbox(try SandboxConfiguration(parameters: ["tier": "M30"]), seed: 1)
     }
 
     @discardableResult

@@ -61,7 +61,7 @@ extension StartingPoint {
 
     private static let hosts = StartingPoint(
         name: "hosts", title: "Empty hosts", scene: "shards",
-        sandbox: "{ hosts: [db-1, db-2, db-3], realisticProcesses: true, settle: 15s }", setup: "",
+        sandbox: "{ hosts: [db-1, db-2, db-3], settle: 15s }", setup: "",
         text: """
             Nothing runs on these three simulated hosts yet. Start a server on each, and make them a replica set.
 

@@ -30,7 +30,7 @@ struct CardPage {
             switch piece {
             case .prose(let blocks):
                 sections.append(
-                    page.prose.lines(blocks.withoutSceneSentences(onlyMarked: page.prose.marksSceneSentences)))
+                    page.prose.lines(blocks.withoutSceneSentences))
             case .node(let node): sections += [page.section(node), page.blanks(node.blanks)]
             }
         }

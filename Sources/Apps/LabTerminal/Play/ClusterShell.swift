@@ -58,7 +58,7 @@ package enum ClusterShell {
             throw PlainError("\(error.message). \(error.remedy)\(error.remedy.hasSuffix("?") ? "" : ".")")
         }
         var session = try session(
-            sandbox: "{ hosts: [localhost], realisticProcesses: true }", seed: seed, folder: folder)
+            sandbox: "{ hosts: [localhost] }", seed: seed, folder: folder)
         let effects = ["docker compose --progress quiet up -d", "docker compose ps -a"].flatMap {
             session.handle(.command($0))
         }

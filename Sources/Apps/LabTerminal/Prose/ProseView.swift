@@ -9,7 +9,6 @@ struct ProseView {
     let surface: Surface
     var values = Substitution.empty
     var links = LinkHints()
-    var marksSceneSentences = false
 
     /// Lines longer than this are hard to read, however wide the terminal is.
     private static let maxWidth = 92
@@ -25,12 +24,12 @@ struct ProseView {
     }
 
     func lines(_ markdown: String) -> [String] {
-        lines(values.blocks(of: markdown).withoutSceneSentences(onlyMarked: true))
+        lines(values.blocks(of: markdown).withoutSceneSentences)
     }
 
     /// Renders the prose between a file's blocks. Its footnotes are left to `footnotes(of:)`.
     func lines(_ text: Prose) -> [String] {
-        lines(values.blocks(of: text.markdown).withoutFootnotes.withoutSceneSentences(onlyMarked: marksSceneSentences))
+        lines(values.blocks(of: text.markdown).withoutFootnotes.withoutSceneSentences)
     }
 
     func footnotes(of texts: [Prose]) -> [String] { lines([.footnotes(values.footnotes(of: texts))]) }
@@ -165,15 +164,12 @@ extension ProseView {
 
     init(_ plan: LabPlan, currentStep: Int, surface: Surface) {
         let links = LinkHints(file: plan.lab.id, plan: plan, currentStep: currentStep)
-        self.init(
-            surface: surface, values: plan.values, links: links, marksSceneSentences: plan.lab.marksSceneSentences)
+        self.init(surface: surface, values: plan.values, links: links)
     }
 
     /// For a lab outside a session, whose variables have no values.
     init(_ lab: Lab, surface: Surface) {
-        self.init(
-            surface: surface, values: lab.ellipsisSubstitution, links: LinkHints(file: lab.id),
-            marksSceneSentences: lab.marksSceneSentences)
+        self.init(surface: surface, values: lab.ellipsisSubstitution, links: LinkHints(file: lab.id))
     }
 }
 

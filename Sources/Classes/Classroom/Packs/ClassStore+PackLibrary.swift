@@ -9,7 +9,7 @@ extension ClassStore {
         let found = try progress.read { db in try Self.packs(where: "id = ?", [id], db).first }
         guard let found else { return nil }
         let bytes = try content(ofPack: id)
-        return try? Pack(bytes: bytes, fileName: found.fileName)
+        return try? Pack(bytes: bytes, fileName: found.fileName, isLegacy: found.isLegacy)
     }
 
     /// The search path extended with the packs of one class, or of all classes.
@@ -29,7 +29,9 @@ extension ClassStore {
                 let files = pack.files.filter {
                     !$0.key.hasSuffix(".md") || !hidden.contains(String($0.key.dropLast(3)))
                 }
-                folders.append(LabsFolder(name: pack.name, files: files, origin: pack.folder.origin))
+                folders.append(
+                    LabsFolder(
+                        name: pack.name, files: files, origin: pack.folder.origin, isLegacy: pack.folder.isLegacy))
             }
         }
         if all.isEmpty { return server }

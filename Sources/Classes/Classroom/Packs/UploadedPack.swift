@@ -31,6 +31,8 @@ package struct UploadedPack: Sendable, Hashable {
     package let progress: PackProgress?
     /// Nil until its check ends.
     package let report: PackReport?
+    /// Whether it was uploaded before 0.14.0.
+    package let isLegacy: Bool
     let digest: String
     /// The classes that its uploader was an instructor of.
     let uploaderClasses: Set<ClassID>
@@ -45,6 +47,7 @@ package struct UploadedPack: Sendable, Hashable {
         state = State(rawValue: try row.decode(forColumn: "state")) ?? .rejected
         uploaded = try row.decode(forColumn: "uploaded")
         digest = try row.decode(forColumn: "digest")
+        isLegacy = try row.decode(forColumn: "is_legacy")
         hidesLabs = try row.decode(forColumn: "hides_labs")
         let classes: String = try row.decode(forColumn: "uploader_classes")
         uploaderClasses = Set(classes.split(separator: " ").compactMap { ClassID($0) })

@@ -31,7 +31,7 @@ enum Schema {
             sql: [drafts, sharedAnswers, retakenDue, releases, offeredEditions, cases].joined(separator: "\n"),
             backfill: DataStore.markSharedAnswers),
         Migration(name: "assigned courses and start codes", sql: assignedCourses + "\n" + startCodes),
-        Migration(name: "one set of rules", sql: [verifications].joined(separator: "\n")),
+        Migration(name: "one set of rules", sql: verifications + "\n" + legacyEditions),
     ]
 }
 
@@ -50,6 +50,13 @@ extension Schema {
 
     /// See `JournalHeader.labCase`.
     static let cases = "ALTER TABLE attempt ADD COLUMN lab_case TEXT;"
+
+    /// Marks what earlier releases stored; see `LogicTexts.isLegacy`. `texts` is a JSON object.
+    static let legacyEditions = """
+        UPDATE logic SET texts = '{"legacy":true,' || substr(texts, 2);
+        ALTER TABLE pack ADD COLUMN is_legacy BOOLEAN NOT NULL DEFAULT FALSE;
+        UPDATE pack SET is_legacy = TRUE;
+        """
 
     /// See `Assignment.course`.
     static let assignedCourses = "ALTER TABLE assignment ADD COLUMN course TEXT;"

@@ -17,10 +17,10 @@ package enum LabDigest {
         if lab.numberStyle != .point { digest.add("decimal separator", String(lab.numberStyle.decimalSeparator)) }
         if lab.fixesScenario { digest.add("fixed scenario") }
         if lab.fixesDocuments { digest.add("fixed documents") }
-        if lab.hasSafeDefaults { digest.add("safe defaults") }
-        if lab.hasStrictRisks { digest.add("strict risks") }
+        if lab.legacy?.hasSafeDefaults != false { digest.add("safe defaults") }
+        if lab.legacy?.hasStrictRisks != false { digest.add("strict risks") }
         digest.add("modes", lab.modes.map(\.rawValue))
-        for parameter in lab.effectiveSandbox {
+        for parameter in lab.hashedSandbox {
             switch parameter.value {
             case .text(let text): digest.add("sandbox", parameter.key, text)
             case .list(let texts): digest.add("sandbox list", [parameter.key] + texts)

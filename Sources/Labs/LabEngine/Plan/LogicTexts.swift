@@ -13,11 +13,17 @@ package struct LogicTexts: Sendable, Hashable, Codable {
     }
     /// The lab's test file. It is stored, because its wrong answers are no signs of copying, but it is not submitted.
     package var tests: String?
+    /// Whether the lab gets `LegacySettings`. That depends on where it comes from, so a submission cannot claim it.
+    package var isLegacy: Bool {
+        get { legacy == true }
+        set { legacy = newValue ? true : nil }
+    }
+    private var legacy: Bool?
     /// Nil rather than empty, so that labs without files are encoded as in earlier releases.
     private var attached: [AttachedFile]?
 
     private enum CodingKeys: String, CodingKey {
-        case path, lab, enhancements, tests
+        case path, lab, enhancements, tests, legacy
         case attached = "files"
     }
 
@@ -32,13 +38,15 @@ package struct LogicTexts: Sendable, Hashable, Codable {
     }
 
     package init(
-        path: String, lab: String, enhancements: [NamedText], files: [AttachedFile] = [], tests: String? = nil
+        path: String, lab: String, enhancements: [NamedText], files: [AttachedFile] = [], tests: String? = nil,
+        isLegacy: Bool = false
     ) {
         self.path = path
         self.lab = lab
         self.enhancements = enhancements
         self.files = files
         self.tests = tests
+        self.isLegacy = isLegacy
     }
 
     /// A copy with paths such as `labs/topic/name.md`, which reveal nothing about the learner's machine.

@@ -16,7 +16,6 @@ struct StepPlanner {
     private let dashboard: Dashboard?
     private let files: [FileBlock]
     private let builtInConstraints: [BuiltInConstraint]
-    private let fillsCodeBlocks: Bool
     /// A check that uses one of these names does not show its values.
     private let secrets: Set<String>
     /// The step in each of the lab's cases. What a learner sees is derived from all of them, so it does not reveal one.
@@ -40,7 +39,6 @@ struct StepPlanner {
         dashboard = lab.dashboard(of: step)
         files = lab.files(of: step)
         builtInConstraints = lab.builtInConstraints(of: step)
-        fillsCodeBlocks = lab.hasSafeDefaults
         secrets = lab.secretNames.union(lab.namesOfCases)
         let whole: Step = lab.steps.first { $0.line == step.line } ?? step
         variants = lab.hidesCases ? lab.cases.map { whole.narrowed(to: $0.id) } : [step]
@@ -105,8 +103,8 @@ struct StepPlanner {
 
     private mutating func planned(_ node: LabNode) throws(SessionError) -> PlannedNode {
         switch node {
-        case .prose(let prose): .prose(fillsCodeBlocks ? words.pinned(prose, secrets: secrets) : prose)
-        case .code(let block): .code(fillsCodeBlocks ? words.filled(block, secrets: secrets) : block)
+        case .prose(let prose): .prose(words.pinned(prose, secrets: secrets))
+        case .code(let block): .code(words.filled(block, secrets: secrets))
         case .controls(let block): block.isForm ? .form(form(block)) : .controls(block)
         case .exercise(let block):
             .exercise(ExercisePlan(block, number: step.exercises.count { $0.line <= block.line }, words: words))

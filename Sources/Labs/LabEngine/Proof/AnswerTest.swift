@@ -79,7 +79,7 @@ struct AnswerTest {
         guard let change = DataChange(from: grader.state.sandbox, to: grader.sandboxAfterAnswer) else {
             return "\(start), because it changes a collection of more than \(Shell.maxResultRows) documents."
         }
-        return change.edits.isEmpty ? nil : "\(start). Set `shardlab: 0.10.0` or later in the front matter."
+        return change.edits.isEmpty ? nil : "\(start). Create the pack again with shardlab pack."
     }
 
     /// - Parameter text: What the learner reads about the task.

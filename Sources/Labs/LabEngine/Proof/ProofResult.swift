@@ -147,7 +147,7 @@ package struct ProofResult: Sendable, Hashable, Encodable {
     package var line: Int
     /// Nil if the test passed.
     package var failure: String?
-    /// A finding that does not fail the lab, because an earlier release accepted it.
+    /// A finding that does not fail the lab.
     package var warning: String?
     /// The advice that `--advice` lists, each after the title of its check.
     package var advice: [String]?

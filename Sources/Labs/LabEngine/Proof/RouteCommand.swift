@@ -23,7 +23,6 @@ struct RouteCommand: Sendable, Hashable {
     /// Whether the lab says that the command fails, by a comment or by an `output` that names the error.
     func mayFail(with error: String) -> Bool {
         if let expectedError { return error.contains(expectedError) }
-        if notes.contains(where: { $0.kind == .mayFail }) { return true }
         let name = error.prefix { $0 != ":" && $0 != "[" }
         return !name.isEmpty && output?.text.contains(name) == true
     }

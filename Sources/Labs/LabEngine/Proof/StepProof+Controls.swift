@@ -33,8 +33,7 @@ extension StepProof {
                 }
             }
             let failure = "This form fails with its defaults and with its `solution`: \(errors[0])"
-            let found = result(.controls, Self.shortened(commands[0]), line: form.block.line, failure: failure)
-            return entry.plan.lab.isWritten(for: [0, 10, 0]) ? found : found.asWarning
+            return result(.controls, Self.shortened(commands[0]), line: form.block.line, failure: failure)
         }
     }
 
@@ -132,7 +131,7 @@ extension StepProof {
     private static let exception: String = "If it is intended, add `// controls ok: reason` to the check."
 
     private func finding(about settings: TrySettings, in check: CheckPlan, failure: String) -> ProofResult {
-        var found = scenarioResult(.controls, settings.input.line(), line: check.line, failure: failure)
+        var found = result(.controls, settings.input.line(), line: check.line, failure: failure)
         found.noteLine = check.noteLine(for: .controls)
         return found
     }

@@ -33,7 +33,7 @@ extension StepProof {
 
     private func damagedDocuments(solvedAt end: Session) -> [ProofResult] {
         guard !entry.plan.lab.fixesDocuments else { return [] }
-        let remedy = "Add `documents: fixed` to the front matter."
+        let remedy = "Remove `documents: open` from the front matter."
         for collection in entry.state.documents.collections {
             let name = collection.place.namespace
             let target = BSONValue.string(name.collection)
@@ -106,7 +106,7 @@ extension Session {
         let entries = documentLosses.map(\.entry)
         guard !entries.isEmpty else { return nil }
         return
-            "It breaks `documents: fixed`. If that is intended, add `allow: [\(entries.joined(separator: ", "))]` to the step."
+            "It loses or changes the lab's documents. If that is intended, add `allow: [\(entries.joined(separator: ", "))]` to the step."
     }
 
     fileprivate mutating func damage(_ place: CollectionPlace, with command: BSONDocument) {

@@ -1,13 +1,9 @@
-package import LabFormat
+import LabFormat
 
 /// Tests of what a solved step shows: its pictures, and the values in its `passed` block.
 extension StepProof {
     func display(after end: Session) -> [ProofResult] {
-        pictures(after: end).map(asNewTest) + values(after: end) + alertValues(after: end) + captionValues(after: end)
-    }
-
-    private func asNewTest(_ result: ProofResult) -> ProofResult {
-        result.asPresentationTest(of: entry.plan.lab)
+        pictures(after: end) + values(after: end) + alertValues(after: end) + captionValues(after: end)
     }
 
     private func pictures(after end: Session) -> [ProofResult] {
@@ -20,9 +16,7 @@ extension StepProof {
     private func values(after end: Session) -> [ProofResult] {
         (block?.closingTexts ?? []).flatMap { text in
             end.evaluator.filled(text.markdown).failures.map { failure in
-                let found = result(
-                    .value, failure.expression, line: text.line + failure.lineOffset, failure: failure.error.message)
-                return failure.error.isNotFinite ? asNewTest(found) : found
+                result(.value, failure.expression, line: text.line + failure.lineOffset, failure: failure.error.message)
             }
         }
     }
@@ -46,30 +40,9 @@ extension StepProof {
 }
 
 extension ProofResult {
-    /// Labs from before 0.4.0 get only warnings about their pictures and scenes.
-    package func asPresentationTest(of lab: Lab) -> ProofResult {
-        if lab.release != nil { return lab.isWritten(for: [0, 4, 0]) ? self : asWarning }
-        guard lab.usesNewerKeys else { return asWarning }
-        var result = self
-        result.failure? +=
-            " This is an error because keys such as `author` or `scene` suggest a recent lab. For a warning, add `shardlab: 0.3.0` to the front matter."
-        return result
-    }
-
     package var asWarning: ProofResult {
         var result = self
         (result.warning, result.failure) = (failure, nil)
         return result
-    }
-}
-
-extension Lab {
-    /// A lab without these keys may have passed `test` in an earlier release, so newer tests only produce warnings.
-    fileprivate var usesNewerKeys: Bool {
-        description != nil || scene != nil || language != nil || author != nil || !attachedFiles.isEmpty
-            || steps.contains { step in
-                step.scene != nil || !step.parts.isEmpty || step.showsGoal || step.views.contains { $0.tab != nil }
-                    || step.checks.contains { $0.quantity != nil } || step.given.contains { $0.summary != nil }
-            }
     }
 }

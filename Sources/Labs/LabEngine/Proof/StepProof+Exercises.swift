@@ -6,15 +6,7 @@ extension StepProof {
     ///
     /// - Parameter end: The state after the first solution, for exercises on the learner's sandbox.
     func exercises(solvedAt end: Session, isStrict: Bool) -> [ProofResult] {
-        step.exercises.flatMap { exercise -> [ProofResult] in
-            let results = test(exercise, solvedAt: end, isStrict: isStrict)
-            guard !results.allSatisfy(\.passed), !end.plan.lab.gradesAllWrites, exercise.isQuery else { return results }
-            // An older lab fails only if it also fails as 0.9.0 graded it.
-            var released = end
-            released.rules = InputRules(behaviour: 18)
-            let passed = test(exercise, solvedAt: released, isStrict: false).allSatisfy(\.passed)
-            return results.map { passed && !$0.passed ? $0.asWarning : $0 }
-        }
+        step.exercises.flatMap { test($0, solvedAt: end, isStrict: isStrict) }
     }
 
     private func test(_ exercise: ExercisePlan, solvedAt end: Session, isStrict: Bool) -> [ProofResult] {

@@ -27,13 +27,10 @@ extension StepProof {
                 guard let twin = texts.map(Substitution.empty.plain).first(where: { !seen.insert($0).inserted }) else {
                     continue
                 }
-                let found = newResult(
+                return result(
                     .value, "question \(number)", line: quiz.line,
                     failure:
                         "Two options can both read \"\(twin)\". Change one of them, or the values of its variables.")
-                // 0.9.0 accepted options that differ only in their markup.
-                let wasAccepted = Set(texts).count == texts.count && !entry.plan.lab.isWritten(for: [0, 10, 0])
-                return wasAccepted && !found.passed ? found.asWarning : found
             }
             return nil
         }

@@ -13,7 +13,7 @@ extension StepProof {
             let own = errors.filter { command.isListener ? ($0.command ?? -1) > place : $0.command == place }
             guard !own.contains(where: { command.mayFail(with: $0.text) }) else { continue }
             let outcome = own.first.map { "fails with: \($0.text)" } ?? "succeeds."
-            return safeResult(
+            return result(
                 .command, Self.shortened(command.text), line: command.lines.lowerBound,
                 failure: "It should fail with \(expected), but \(outcome)")
         }
@@ -42,15 +42,9 @@ extension StepProof {
         step.checks.flatMap { check in
             check.script.notes.filter { $0.text.trimmed.hasSuffix(" ok:") }.map { note in
                 let line = check.line + check.script.source.line(of: note.span.start)
-                return safeResult(.note, check.title, line: line, failure: "This comment gives no reason. Add one.")
+                return result(.note, check.title, line: line, failure: "This comment gives no reason. Add one.")
             }
         }
-    }
-
-    /// The result of a test that 0.13.0 added, which is only a warning for a lab that was written before.
-    private func safeResult(_ kind: ProofResult.Kind, _ subject: String, line: Int, failure: String) -> ProofResult {
-        let found = result(kind, subject, line: line, failure: failure)
-        return entry.plan.lab.hasSafeDefaults ? found : found.asWarning
     }
 }
 

@@ -75,7 +75,7 @@ extension StepProof {
             if !isSolution, let command = run.unexpectedError?.command ?? run.commands.first {
                 let failure = run.unexpectedError.map { "It fails: \(Self.withRemedy($0.text))" }
                 results.append(
-                    newResult(.command, Self.shortened(command.text), line: command.lines.lowerBound, failure: failure))
+                    result(.command, Self.shortened(command.text), line: command.lines.lowerBound, failure: failure))
             }
             if !isSolution, run.unexpectedError == nil, let missing = missingError(of: run.commands, among: run.errors)
             {

@@ -31,7 +31,7 @@ extension StepProof {
                 guard let inputs = gains[index] else { return nil }
                 let failure: String =
                     "The check \"\(check.title)\" earns points after \(Self.text(inputs)). \(remedy(for: shortcut))"
-                var found = scenarioResult(.shortcut, shortcut.name, line: check.line, failure: failure)
+                var found = result(.shortcut, shortcut.name, line: check.line, failure: failure)
                 found.noteLine = check.noteLine(for: .shortcut)
                 return found
             }
@@ -59,13 +59,13 @@ extension StepProof {
         if shortcut.target == .data {
             return entry.plan.lab.fixesDocuments
                 ? "Also check that the data is still there, or \(note)."
-                : "Add `documents: fixed` to the front matter, or \(note)."
+                : "Remove `documents: open` from the front matter, or \(note)."
         }
         if shortcut.target == .scenario, !entry.plan.lab.fixesScenario {
-            return "Add `scenario: fixed` to the front matter, so that changing the problem earns nothing."
+            return "Remove `scenario: open` from the front matter, so that changing the problem earns nothing."
         }
-        let key: String = entry.plan.lab.fixesScenario ? "" : "`scenario: fixed` to the front matter and "
-        return "Make the check notice this, add \(key)`fixed: [\(shortcut.entry)]` to the step, or \(note)."
+        let key: String = entry.plan.lab.fixesScenario ? "" : "remove `scenario: open` and "
+        return "Make the check notice this, \(key)add `fixed: [\(shortcut.entry)]` to the step, or \(note)."
     }
 
     /// The inputs as a learner types them. Of many that begin alike, only the first two are spelled out.

@@ -198,18 +198,6 @@ struct StepProof {
         ProofResult(kind, subject, in: entry, line: line, failure: failure)
     }
 
-    /// A result that is only a warning unless the lab fixes its scenario, because earlier releases accepted such labs.
-    func scenarioResult(_ kind: ProofResult.Kind, _ subject: String, line: Int, failure: String) -> ProofResult {
-        let found: ProofResult = result(kind, subject, line: line, failure: failure)
-        return entry.plan.lab.fixesScenario ? found : found.asWarning
-    }
-
-    /// The result of a test that 0.9.0 added, which is only a warning for a lab that was written before.
-    func newResult(_ kind: ProofResult.Kind, _ subject: String, line: Int, failure: String?) -> ProofResult {
-        let found = result(kind, subject, line: line, failure: failure)
-        return entry.plan.lab.isWritten(for: [0, 9, 0]) ? found : found.asWarning
-    }
-
     /// The first command that failed, for the end of a message.
     private func firstError(_ errors: [MoveFailure], _ commands: [RouteCommand]) -> String? {
         guard let error = errors.first else { return nil }

@@ -66,7 +66,7 @@ extension CheckEvaluator {
             let text = text(of: value)
             // `toFixed` turns these into strings.
             guard value.double?.isFinite ?? !["NaN", "Infinity", "-Infinity"].contains(text) else {
-                return .failure(EvaluationError(message: "Its value is not a finite number.", isNotFinite: true))
+                return .failure(EvaluationError(message: "Its value is not a finite number."))
             }
             return .success(text)
         }

@@ -8,8 +8,6 @@ import SimKernel
 /// Why an expression of the lab has no value.
 package struct EvaluationError: Error, Sendable {
     package let message: String
-    /// Whether there is a value, but it is NaN or infinite.
-    var isNotFinite: Bool = false
 }
 
 /// Evaluates the lab's checks and expressions on discarded copies of the sandbox.

@@ -34,10 +34,8 @@ extension SessionState {
         let hidesCase = plan.lab.hidesCases
         if plan.lab.fixesScenario { shell.scenario = ScenarioWatch(hidesFaults: hidesCase) }
         shell.hidesCause = hidesCase
-        shell.keepsUnsupportedLabels = !plan.lab.isWritten(for: [0, 12, 0])
-        checker.keepsUnsupportedLabels = shell.keepsUnsupportedLabels
         sandbox.hidesFaults = hidesCase
-        if plan.lab.hasStrictRisks { sandbox.useStrictRisks() }
+        if plan.lab.legacy?.hasStrictRisks == false { sandbox.useNarrowRisks() }
         sandbox.rules = rules
         do { try shellBox.value.install(plan.lab.hostFolder, on: &sandboxBox.value) } catch {
             throw .sandbox(lab: plan.lab.id, message: error.text)
@@ -194,7 +192,7 @@ extension Lab {
     /// The front matter's sandbox, with numbers and booleans converted from text.
     var sandboxDocument: BSONDocument {
         BSONDocument(
-            effectiveSandbox.map { parameter in
+            sandbox.map { parameter in
                 switch parameter.value {
                 case .text(let text):
                     (parameter.key, Int64(text).map(BSONValue.int64) ?? Bool(text).map(BSONValue.bool) ?? .string(text))

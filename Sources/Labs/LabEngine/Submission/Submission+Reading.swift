@@ -21,6 +21,7 @@ extension Submission {
             lines.append(line)
         }
         (header, name, edition) = (head.header, head.name, head.edition)
+        edition?.isLegacy = false
         (otherAttempts, otherHelp) = (head.otherAttempts ?? [], head.otherHelp ?? [])
         self.lines = lines
         self.seal = seal

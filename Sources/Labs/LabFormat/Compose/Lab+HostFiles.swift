@@ -3,10 +3,8 @@ import ShellSyntax
 
 extension Lab {
     /// Whether it has Compose files, and reads their variables as Docker Compose does.
-    ///
-    /// An older lab keeps the values that it had in 0.11.0, such as a password that its learners have typed.
     package var followsComposeSpecification: Bool {
-        isWritten(for: [0, 12, 0]) && sandbox.contains { $0.key == "compose" }
+        legacy?.followsComposeSpecification != false && sandbox.contains { $0.key == "compose" }
     }
 
     /// Reads the files that the sandbox's `compose` and `files` name.
@@ -14,8 +12,6 @@ extension Lab {
         let name = id.split(separator: "/").dropLast().joined()
         let reader = HostFolderReader(
             name: name, files: files, followsSpecification: followsComposeSpecification, read: read)
-        // This shows how an older lab would be read today.
-        let current = followsComposeSpecification ? reader : HostFolderReader(name: name, files: files, read: read)
         for parameter in sandbox where parameter.key == "compose" || parameter.key == "files" {
             let paths: [String] =
                 switch parameter.value {
@@ -36,16 +32,6 @@ extension Lab {
                 } catch {
                     findings.report(.dataFile, at: position, error.message, error.remedy)
                 }
-                if current !== reader, sandbox.contains(where: { $0.key == "compose" }) {
-                    if parameter.key == "compose" { try? current.addCompose(path) } else { try? current.addFiles(path) }
-                }
-                if let project = reader.folder.projects.dropFirst(known).first,
-                    current.folder.projects.last?.services != project.services
-                {
-                    findings.report(
-                        .compose, at: position, "Docker Compose reads the variables of `\(path)` differently",
-                        "To follow it, set `shardlab: 0.12.0`, which makes a new edition")
-                }
                 for warning in reader.folder.projects.dropFirst(known).flatMap(\.warnings) {
                     findings.report(
                         .compose, at: position, String(warning.dropLast()), "Change or remove that in `\(path)`")
@@ -55,11 +41,9 @@ extension Lab {
         if !reader.variableFiles.isEmpty {
             // The text may tell learners to use a variable, but only commands show that a service reads it.
             let text = [String(decoding: findings.source.bytes, as: UTF8.self)]
-            let needed = current.neededVariables(by: setup.map(\.fragment.filled) + steps.flatMap(\.code))
+            let needed = reader.neededVariables(by: setup.map(\.fragment.filled) + steps.flatMap(\.code))
             reader.removePrivateVariables(except: Set(needed.map(\.name)), commands: text)
-            if current.folder.projects.count == reader.folder.projects.count {
-                reportVariables(in: reader.variableFiles, except: needed, to: findings)
-            }
+            reportVariables(in: reader.variableFiles, except: needed, to: findings)
         }
         hostFolder = reader.folder
         hostFiles = reader.attached.sorted { $0.path < $1.path }

@@ -7,7 +7,7 @@ extension KeySet {
             .title("The lab's name."),
             YAMLKey(
                 "shardlab", .pattern(Lab.releasePattern),
-                "The release for which the lab was written, such as 0.13.0. It selects defaults, and rules for testing and grading."
+                "The release that the lab needs, such as 0.14.0. An older program warns."
             ),
             YAMLKey("kind", .cases(of: LabKind.self), "`puzzle`: one step, whose cases need different decisions."),
             YAMLKey("difficulty", .cases(of: Difficulty.self), "How much a learner should know; by default beginner."),

@@ -36,14 +36,9 @@ extension Rule {
         "An entry of `allow` or `fixed` that names nothing, or is in a lab whose scenario or documents are open."
     )
 
-    static let hostProcesses: Rule = Rule(
-        "host-processes", at: "`hosts` or `compose`",
-        "A sandbox with hosts but without `realisticProcesses`, in a lab for a release before 0.13.0.",
-        severity: .warning)
     static let stepRules = [
         stepMissing, stepUnchecked, stepUnsolved, duplicateID, stepNeeds, caseID, caseParts, incidentPlayback,
         stepModes, duplicateTitle, points, minutes, repeatedHint, wrongFails, keepUnproven, outputPlace, scenarioEntry,
-        hostProcesses,
     ]
 
     static let shellSyntax = Rule("shell-syntax", at: "the token", "Commands, checks or expressions that do not parse.")
@@ -93,7 +88,7 @@ extension Rule {
     static let unknownLab = Rule(
         "unknown-lab", at: "the id", "A lab that is not in the folder, or comes too late in a course.")
     static let unknownMetric = Rule(
-        "unknown-metric", at: "the value", "A `series` that is not a metric.", severity: .warning)
+        "unknown-metric", at: "the value", "A `series` that is not a metric.")
     static let pictureKey = Rule(
         "picture-key", at: "the value", "A key of a `chart` or `table` block that has no effect.", severity: .warning)
     static let unknownScene = Rule("unknown-scene", at: "the name", "A scene that the program does not have.")

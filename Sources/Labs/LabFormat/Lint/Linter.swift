@@ -27,7 +27,7 @@ package struct Linter: Sendable {
 
     private static let rules: [any LabRule.Type] = [
         StepPresence.self, ExerciseParts.self, StepIDs.self, StepNeeds.self, StepModes.self, StepTitles.self,
-        MinutesSum.self, HostProcesses.self,
+        MinutesSum.self,
         RepeatedHints.self, WrongAnswers.self, ShellText.self, VariableUse.self, BlanksInProse.self, Images.self,
         ProseSyntax.self, EnhancementReferences.self, Prerequisites.self, SceneNames.self, RevealedParts.self,
         IncidentPlayback.self,

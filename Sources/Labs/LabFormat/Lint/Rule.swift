@@ -17,8 +17,8 @@ package struct Rule: Sendable, Hashable {
     /// The same rule as a warning, for a case that a released version accepted.
     var asWarning: Rule { Rule(name, at: place, summary, severity: .warning) }
 
-    /// A warning as an error in a lab with a fixed scenario, which no version before it has accepted.
-    func asError(in lab: Lab) -> Rule { lab.fixesScenario ? Rule(name, at: place, summary) : self }
+    /// The same rule as an error, for a case that is certainly a mistake.
+    var asError: Rule { Rule(name, at: place, summary) }
 
     /// Every rule, in the order of Docs/reference/Lint.md.
     package static let all: [Rule] =

@@ -21,12 +21,15 @@ extension Rule {
         "yaml-depth", at: "the value", "A value nested more than \(YAMLReader.maximumDepth) levels deep.")
     static let yamlComment = Rule("yaml-comment", at: "the #", "An unquoted value is cut off by ` #`.")
     static let unknownKey = Rule("unknown-key", at: "the key", "An unknown key.")
+    static let obsoleteSetting = Rule(
+        "obsolete-setting", at: "the setting", "A setting that has no effect any more.", severity: .warning)
     static let missingKey = Rule("missing-key", at: "the block or mapping", "A required key is missing.")
     static let value = Rule(
         "value", at: "the value", "A value of the wrong kind, out of range, or not among the choices.")
 
     static let yamlRules = [
-        yamlSyntax, yamlDuplicateKey, yamlAlias, yamlTag, yamlDepth, yamlComment, unknownKey, missingKey, value,
+        yamlSyntax, yamlDuplicateKey, yamlAlias, yamlTag, yamlDepth, yamlComment, unknownKey, obsoleteSetting,
+        missingKey, value,
     ]
 
     static let html = Rule("html", at: "the tag", "HTML that is not supported or not closed.")

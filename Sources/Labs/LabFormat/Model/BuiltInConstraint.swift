@@ -34,7 +34,7 @@ package enum BuiltInConstraint: Sendable, Hashable {
 extension Lab {
     /// Documents are protected for as long as a check or a goal may depend on them.
     package func builtInConstraints(of step: Step) -> [BuiltInConstraint] {
-        let isStrict = hasStrictRisks
+        let isStrict = legacy?.hasStrictRisks != false
         let risks = (step.rejectedRisks + inheritedRisks(of: step)).map {
             BuiltInConstraint.risk($0, isStrict: isStrict, isOfStep: step.rejectedRisks.contains($0))
         }

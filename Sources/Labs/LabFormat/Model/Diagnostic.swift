@@ -17,7 +17,7 @@ package struct Diagnostic: Sendable, Hashable {
     package let remedy: String
     /// The name of the rule, as listed in `Rule.all`.
     package let rule: String
-    package let severity: Severity
+    package var severity: Severity
     /// The Markdown file whose check found it: `path`, or the lab that uses this data file or script.
     package internal(set) var origin: String
 

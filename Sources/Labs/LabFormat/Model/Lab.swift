@@ -19,9 +19,11 @@ package struct Lab: Sendable, Hashable {
     /// The lab's subject, which the catalogue's search finds.
     package internal(set) var capability: String?
     package internal(set) var author: String?
-    /// The parts of the version in the front matter's `shardlab`.
+    /// The parts of the version in the front matter's `shardlab`: the release that the lab needs.
     package internal(set) var release: [Int]?
     package internal(set) var releasePosition: SourcePosition?
+    /// Nil unless this is a legacy edition.
+    package internal(set) var legacy: LegacySettings?
     package internal(set) var testFile: TestFile?
     /// The default scene, for steps that name none.
     package internal(set) var scene: LabReference?
@@ -69,9 +71,6 @@ package struct Lab: Sendable, Hashable {
 
     /// The key of `sandbox` that gives the lab hosts with command lines.
     package var hostsParameter: SandboxParameter? { sandbox.first { $0.key == "hosts" || $0.key == "compose" } }
-
-    /// Whether the lab names this release or a later one, so that the tests which that release added can fail it.
-    package func isWritten(for version: [Int]) -> Bool { release?.lexicographicallyPrecedes(version) == false }
 }
 
 /// A key of the front matter's `sandbox`; `SandboxConfiguration` validates it.

@@ -25,8 +25,6 @@ package struct CommandNote: Sendable, Hashable {
         case exemption
         /// The same for a wait, which needs no comment.
         case wait
-        /// `// mutant ok: it fails`
-        case mayFail
         /// `// fails: NamespaceNotFound`
         case fails(String)
     }

@@ -91,8 +91,7 @@ struct FragmentReader {
                 .emptyText, at: start, "This note gives no reason",
                 "Say why the command can be removed unnoticed: `// mutant ok: reason`")
         }
-        let kind: CommandNote.Kind = reason.lowercased().hasPrefix("it fails") ? .mayFail : .exemption
-        notes.append(CommandNote(kind: kind, line: source.lineNumber(at: start)))
+        notes.append(CommandNote(kind: .exemption, line: source.lineNumber(at: start)))
         return end(of: line, before: start)
     }
 

@@ -9,14 +9,23 @@ struct LabReader {
     /// The `shell given` blocks of the introduction, which belong to the first step.
     private var given: [ShellBlock] = []
 
-    static func read(_ document: Document, id: String) -> Lab {
+    static func read(_ document: Document, id: String, isLegacy: Bool) -> Lab {
         var reader = LabReader(id: id, document: document)
-        reader.readFrontMatter()
+        let frontMatter = reader.readFrontMatter()
         reader.readIntro()
         reader.lab.conversionFindings = ConversionFinding.all(in: document.source)
         reader.lab.steps = document.sections.map { StepReader.read($0, of: document, labModes: reader.lab.modes) }
         if !reader.lab.steps.isEmpty {
             reader.lab.steps[0].nodes.insert(contentsOf: reader.given.map(LabNode.given), at: 0)
+        }
+        if let frontMatter {
+            let rejected = frontMatter.rejectedRisks(accepted: [])
+            reader.lab.rejectedRisks = RiskKind.allCases.filter((rejected + RiskKind.harms).contains)
+            if isLegacy {
+                reader.lab.applyLegacySettings(frontMatter: frontMatter, rejected: rejected)
+            } else {
+                reader.removeObsoleteSettings(of: frontMatter)
+            }
         }
         return reader.finished
     }
@@ -40,10 +49,11 @@ struct LabReader {
         lab = Lab(id: id, path: document.source.path)
     }
 
-    private mutating func readFrontMatter() {
+    @discardableResult
+    private mutating func readFrontMatter() -> Fields? {
         guard let fields = document.frontMatterFields(.lab) else {
             lab.isFrontMatterUnread = true
-            return
+            return nil
         }
         lab.title = fields.text("title")?.text ?? ""
         lab.difficulty = fields.choice("difficulty", of: Difficulty.self) ?? .beginner
@@ -65,11 +75,8 @@ struct LabReader {
         lab.database = fields.text("database")?.text ?? lab.database
         lab.prerequisites = fields.texts("prerequisites")?.map(document.findings.reference) ?? []
         lab.sandbox = fields.dictionary("sandbox")?.compactMap { parameter($0, fields) } ?? []
-        let defaultRule: ScenarioRule = lab.hasSafeDefaults ? .fixed : .open
-        lab.fixesScenario = (fields.choice("scenario", of: ScenarioRule.self) ?? defaultRule) == .fixed
-        lab.fixesDocuments = (fields.choice("documents", of: ScenarioRule.self) ?? defaultRule) == .fixed
-        let rejected = fields.rejectedRisks(accepted: []) + (lab.hasSafeDefaults ? RiskKind.harms : [])
-        lab.rejectedRisks = RiskKind.allCases.filter(rejected.contains)
+        lab.fixesScenario = fields.choice("scenario", of: ScenarioRule.self) != .open
+        lab.fixesDocuments = fields.choice("documents", of: ScenarioRule.self) != .open
         lab.data = DataReader.read(fields)
         lab.variables = VariableReader.read(fields)
         if let entry = fields.entry("variables") {
@@ -87,6 +94,19 @@ struct LabReader {
         lab.concepts = fields.records("concepts")?.compactMap(concept) ?? []
         lab.summary.rules = fields.texts("rules")?.map(\.text) ?? []
         lab.summary.commands = fields.records("commands")?.compactMap(command) ?? []
+        return fields
+    }
+
+    private mutating func removeObsoleteSettings(of frontMatter: Fields) {
+        for parameter in lab.sandbox where Lab.obsoleteSandboxKeys.contains(parameter.key) {
+            document.findings.report(
+                .obsoleteSetting, at: parameter.position, "`\(parameter.key)` has no effect", "Remove it")
+        }
+        lab.sandbox.removeAll { Lab.obsoleteSandboxKeys.contains($0.key) }
+        if let harm = frontMatter.texts("rejects")?.first(where: { $0.text == BuiltInConstraint.harmID }) {
+            document.findings.report(
+                .obsoleteSetting, at: harm.offset, "`harm` has no effect, because every lab rejects it", "Remove it")
+        }
     }
 
     private func release(_ version: Excerpt) -> [Int]? {

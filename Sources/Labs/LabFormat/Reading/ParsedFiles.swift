@@ -27,22 +27,28 @@ package struct ParsedCourse: Sendable {
 }
 
 /// Reads a lab; the id is `topic/name` by its path. Linear in the text's size.
-package func parseLab(bytes: [UInt8], path: String, files: LabFiles = .empty) -> ParsedLab {
+///
+/// - Parameter isLegacy: Whether it gets `LegacySettings`. Only the origin of the text decides that.
+package func parseLab(bytes: [UInt8], path: String, files: LabFiles = .empty, isLegacy: Bool = false) -> ParsedLab {
     parseLab(
-        bytes: bytes, path: path, files: files, tests: TestFile.bytes(besideLab: path, in: files),
+        bytes: bytes, path: path, files: files, tests: TestFile.bytes(besideLab: path, in: files), isLegacy: isLegacy,
         attaching: files.attachedFile)
 }
 
 /// Reads a lab whose data files and scripts were read earlier.
-package func parseLab(text: String, path: String, attached: [AttachedFile], tests: String? = nil) -> ParsedLab {
+package func parseLab(
+    text: String, path: String, attached: [AttachedFile], tests: String? = nil, isLegacy: Bool = false
+) -> ParsedLab {
     let files = LabFiles(paths: attached.map(\.path).sorted()) { _ in nil }
-    return parseLab(bytes: Array(text.utf8), path: path, files: files, tests: tests.map { Array($0.utf8) }) { path in
+    let tests = tests.map { Array($0.utf8) }
+    return parseLab(bytes: Array(text.utf8), path: path, files: files, tests: tests, isLegacy: isLegacy) { path in
         attached.first { $0.path == path } ?? AttachedFile(path: path)
     }
 }
 
 private func parseLab(
-    bytes: [UInt8], path: String, files: LabFiles, tests: [UInt8]?, attaching read: @escaping (String) -> AttachedFile
+    bytes: [UInt8], path: String, files: LabFiles, tests: [UInt8]?, isLegacy: Bool,
+    attaching read: @escaping (String) -> AttachedFile
 ) -> ParsedLab {
     switch LabSource.read(bytes, path: path) {
     case .failure(let diagnostic): return ParsedLab(lab: nil, diagnostics: [diagnostic], source: nil)
@@ -50,7 +56,7 @@ private func parseLab(
         let findings = Findings(source: source)
         var both: Findings?
         let lab = Document(source, findings: findings).map { document -> Lab in
-            var lab = LabReader.read(document, id: LabPath.id(of: path))
+            var lab = LabReader.read(document, id: LabPath.id(of: path), isLegacy: isLegacy)
             FileAttacher.attach(to: &lab, findings: findings, read: read)
             lab.attachHostFiles(from: files, findings: findings, read: read)
             switch tests.map({ LabSource.read($0, path: TestFile.path(ofLab: path)) }) {

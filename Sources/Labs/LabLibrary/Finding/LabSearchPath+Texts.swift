@@ -51,9 +51,11 @@ extension LabsFolder {
         let tests = TestFile.bytes(besideLab: file, in: files(besideFile: file)).map {
             String(decoding: $0, as: UTF8.self)
         }
-        var parsed: Lab? = LogicTexts.parsedLab(text: lab, path: path(file), tests: tests).lab
+        var parsed: Lab? = LogicTexts.parsedLab(text: lab, path: path(file), tests: tests, isLegacy: isLegacy).lab
         if parsed?.attachedFiles.isEmpty == false {
-            parsed = parseLab(text: lab, path: path(file), files: files(besideFile: file)).lab
+            parsed =
+                parseLab(bytes: Array(lab.utf8), path: path(file), files: files(besideFile: file), isLegacy: isLegacy)
+                .lab
         }
         var choice = EnhancementChoice(Set(parsed?.steps.compactMap(\.enhancement?.name) ?? []))
         choice.search(before)
@@ -66,7 +68,8 @@ extension LabsFolder {
             choice.add(linked: isBeside ? own : linked, from: isBeside ? [self] : before + after)
         }
         return LogicTexts(
-            path: path(file), lab: lab, enhancements: choice.files, files: parsed?.attachedFiles ?? [], tests: tests)
+            path: path(file), lab: lab, enhancements: choice.files, files: parsed?.attachedFiles ?? [], tests: tests,
+            isLegacy: isLegacy)
     }
 
     func text(_ file: String) throws(PlainError) -> String {

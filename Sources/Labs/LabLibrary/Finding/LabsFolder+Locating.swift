@@ -21,7 +21,8 @@ extension LabsFolder {
         let url = URL(filePath: path).absoluteURL.standardizedFileURL
         guard let kind = FileFacts(path)?.kind else { throw Self.noLabs(in: path) }
         guard kind == .folder else {
-            self = LabsFolder(name: url.path, files: try Pack(path: path).files)
+            let pack = try Pack(path: path)
+            self = LabsFolder(name: url.path, files: pack.files, isLegacy: pack.folder.isLegacy)
             return
         }
         let inner = LabsFolder(root: url.appending(path: "labs", directoryHint: .isDirectory))

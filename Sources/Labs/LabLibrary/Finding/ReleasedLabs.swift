@@ -6,10 +6,17 @@ import SystemIO
 ///
 /// The archives before 0.7.0 have only the labs whose edition changed in the following release.
 package final class ReleasedLabs: Sendable {
+    /// That of 0.13.0.
+    private static let lastLegacyBehaviour = 22
+
     package let version: String
+    private let isLegacy: Bool
     private let unpacked = Mutex<LabsFolder?>(nil)
 
-    fileprivate init(version: String) { self.version = version }
+    fileprivate init(_ release: Release) {
+        version = release.version
+        isLegacy = release.behaviour <= Self.lastLegacyBehaviour
+    }
 
     package var labs: LabsFolder {
         unpacked.withLock { unpacked in
@@ -18,7 +25,7 @@ package final class ReleasedLabs: Sendable {
             guard let tar = BundledFiles.bytes(name + ".tar.gz").flatMap({ try? Gzip.decompress($0) }) else {
                 preconditionFailure("The archive of \(version) is missing or damaged.")
             }
-            let folder = LabsFolder(name: name, files: Self.files(inTar: tar), origin: .bundled)
+            let folder = LabsFolder(name: name, files: Self.files(inTar: tar), origin: .bundled, isLegacy: isLegacy)
             unpacked = folder
             return folder
         }
@@ -45,7 +52,7 @@ package final class ReleasedLabs: Sendable {
 
 extension LabsFolder {
     /// The latest release comes first.
-    package static let released: [ReleasedLabs] = Release.earlier.reversed().map { ReleasedLabs(version: $0.version) }
+    package static let released: [ReleasedLabs] = Release.earlier.reversed().map(ReleasedLabs.init)
 
     /// Nil if the version is not an earlier release.
     package static func released(version: String) -> LabsFolder? { released.first { $0.version == version }?.labs }

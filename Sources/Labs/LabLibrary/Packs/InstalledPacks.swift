@@ -28,7 +28,7 @@ package struct InstalledPacks: Sendable {
 
     /// Sorted by name, without packs that cannot be read.
     package func folders() -> [LabsFolder] {
-        Self.names(in: path).filter { (try? manifest(of: $0)) != nil }.map { Self.folder(at: path(of: $0), name: $0) }
+        Self.names(in: path).compactMap { try? Self.folder(at: path(of: $0), name: $0) }
     }
 
     /// Sorted by name.
@@ -36,8 +36,8 @@ package struct InstalledPacks: Sendable {
         Self.names(in: path).map { name in
             var entry = Entry(name: name, path: path(of: name))
             do throws(PackProblem) {
-                entry.requires = try manifest(of: name).requires
-                let folder = Self.folder(at: entry.path, name: name)
+                entry.requires = try Self.manifest(at: entry.path).requires
+                let folder = try Self.folder(at: entry.path, name: name)
                 (entry.labs, entry.courses) = (folder.ids(), folder.courseNames())
                 if entry.labs.isEmpty, entry.courses.isEmpty { throw .noLabs }
             } catch {
@@ -51,20 +51,24 @@ package struct InstalledPacks: Sendable {
 
     /// Reads all files of an installed pack; nil if there is none with this name, or it is damaged.
     package func pack(named name: String) -> Pack? {
-        guard Self.names(in: path).contains(name), let manifest = try? manifest(of: name) else { return nil }
+        guard Self.names(in: path).contains(name), let manifest = try? Self.manifest(at: path(of: name)) else {
+            return nil
+        }
         let root = path(of: name) + "/labs"
         var files: [String: [UInt8]] = [:]
         for file in (try? FileManager.default.subpathsOfDirectory(atPath: root)) ?? []
         where FileFacts("\(root)/\(file)", isLink: true)?.kind == .file {
             files[file] = FileManager.default.contents(atPath: "\(root)/\(file)").map(Array.init)
         }
-        return try? Pack(name: name, files: files, requires: manifest.requires)
+        return try? Pack(name: name, files: files, requires: manifest.requires, isLegacy: manifest.isLegacy)
     }
 
     /// The earlier editions of all packs, the latest of each first.
     func replacedFolders() -> [LabsFolder] {
         Self.names(in: replacedPath).flatMap { name in
-            replacedNumbers(of: name).reversed().map { Self.folder(at: "\(replacedPath)/\(name)/\($0)", name: name) }
+            replacedNumbers(of: name).reversed().compactMap {
+                try? Self.folder(at: "\(replacedPath)/\(name)/\($0)", name: name)
+            }
         }
     }
 
@@ -83,15 +87,17 @@ package struct InstalledPacks: Sendable {
         return names.filter { !$0.hasPrefix(".") }.sorted()
     }
 
-    private func manifest(of name: String) throws(PackProblem) -> PackManifest {
-        let file = "\(path(of: name))/\(PackManifest.fileName)"
+    private static func manifest(at path: String) throws(PackProblem) -> PackManifest {
+        let file = "\(path)/\(PackManifest.fileName)"
         guard FileFacts(file)?.kind == .file, let data = FileManager.default.contents(atPath: file) else {
             throw .invalidManifest
         }
         return try PackManifest(bytes: Array(data))
     }
 
-    private static func folder(at path: String, name: String) -> LabsFolder {
-        LabsFolder(root: URL(filePath: path + "/labs", directoryHint: .isDirectory), origin: .pack(name))
+    private static func folder(at path: String, name: String) throws(PackProblem) -> LabsFolder {
+        LabsFolder(
+            root: URL(filePath: path + "/labs", directoryHint: .isDirectory), origin: .pack(name),
+            isLegacy: try manifest(at: path).isLegacy)
     }
 }

@@ -6,7 +6,7 @@ package import SystemIO
 ///
 /// Every path of a pack is safe to create on disk.
 package struct Pack: Sendable {
-    package static let formatVersion = 1
+    package static let formatVersion = 2
     package static let fileExtension = "labs"
 
     /// A newer pack replaces the installed one that has the same name.
@@ -18,21 +18,26 @@ package struct Pack: Sendable {
     package let folder: LabsFolder
 
     /// - Throws: an error for a name or path that a pack cannot have, or if a limit is exceeded.
-    package init(name: String, files: [String: [UInt8]], requires: [String] = []) throws(PlainError) {
+    package init(name: String, files: [String: [UInt8]], requires: [String] = [], isLegacy: Bool = false)
+        throws(PlainError)
+    {
         do throws(PackProblem) {
-            try self.init(PackManifest(name: name, requires: requires), files: files)
+            try self.init(PackManifest(name: name, requires: requires, isLegacy: isLegacy), files: files)
         } catch {
             throw PlainError("Cannot create the pack. \(error.message)")
         }
     }
 
     /// Reads a pack, or a plain zip file of a labs folder. Linear in the unpacked size.
-    package init(bytes: [UInt8], fileName: String) throws(PlainError) {
+    ///
+    /// - Parameter isLegacy: For a plain zip file, whether it was uploaded before 0.14.0. A pack's format decides.
+    package init(bytes: [UInt8], fileName: String, isLegacy: Bool = false) throws(PlainError) {
         do throws(PackProblem) {
             let layout = try PackLayout(PackEntries.read(bytes))
             let stem = URL(filePath: fileName).deletingPathExtension().lastPathComponent
             let name = Self.defaultName(for: LabsFolder(name: "", files: layout.files), fallback: stem)
-            try self.init(layout.manifest ?? PackManifest(name: name, requires: []), files: layout.files)
+            let manifest = layout.manifest ?? PackManifest(name: name, requires: [], isLegacy: isLegacy)
+            try self.init(manifest, files: layout.files)
         } catch {
             throw PlainError("Cannot use \(fileName) as a pack. \(error.message)")
         }
@@ -58,7 +63,8 @@ package struct Pack: Sendable {
         try PackPaths.check(files.keys.sorted())
         guard files.values.reduce(0, { $0 + $1.count }) <= PackLimits.maxUnpackedBytes else { throw .unpacksTooLarge }
         (name, requires, self.files) = (manifest.name, manifest.requires, files)
-        folder = LabsFolder(name: manifest.name, files: files, origin: .pack(manifest.name))
+        folder = LabsFolder(
+            name: manifest.name, files: files, origin: .pack(manifest.name), isLegacy: manifest.isLegacy)
         guard !folder.ids().isEmpty || !folder.courseNames().isEmpty else { throw .noLabs }
     }
 
@@ -83,7 +89,7 @@ package struct Pack: Sendable {
     /// The files of the zip file and of an installed pack, the manifest first.
     var contents: [(path: String, bytes: [UInt8])] {
         let labs: [(path: String, bytes: [UInt8])] = files.map { ("labs/" + $0.key, $0.value) }
-        let manifest = PackManifest(name: name, requires: requires)
+        let manifest = PackManifest(name: name, requires: requires, isLegacy: folder.isLegacy)
         return [(PackManifest.fileName, manifest.bytes)] + labs.sorted { $0.path < $1.path }
     }
 

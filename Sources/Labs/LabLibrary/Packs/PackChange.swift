@@ -5,7 +5,7 @@ import Wording
 package struct PackChange: Sendable, Equatable {
     /// No pack of this name is installed.
     package var isNew = true
-    /// The installed pack has exactly the same files.
+    /// The installed pack has exactly the same files and format.
     package var isUnchanged = false
     package var added: [String] = []
     /// The labs and courses whose Markdown file differs.
@@ -17,7 +17,8 @@ package struct PackChange: Sendable, Equatable {
     init(from old: Pack?, to new: Pack) {
         let (before, after) = (old?.folder.documentIDs() ?? [], new.folder.documentIDs())
         isNew = old == nil
-        isUnchanged = old?.files == new.files && old?.requires == new.requires
+        isUnchanged =
+            old?.files == new.files && old?.requires == new.requires && old?.folder.isLegacy == new.folder.isLegacy
         added = after.filter { !before.contains($0) }
         updated = after.filter { before.contains($0) && old?.files[$0 + ".md"] != new.files[$0 + ".md"] }
         removed = before.filter { !after.contains($0) }

@@ -5,9 +5,12 @@ import LabEngine
 struct PackManifest: Equatable {
     static let fileName = "shardlab-pack.json"
     private static let maxBytes = 64 << 10
+    /// The format of packs from before 0.14.0.
+    private static let legacyFormat = 1
 
     let name: String
     let requires: [String]
+    let isLegacy: Bool
 
     /// A later format may have other keys, so only `format` is required.
     private struct Stored: Codable {
@@ -17,7 +20,8 @@ struct PackManifest: Equatable {
     }
 
     var bytes: [UInt8] {
-        let stored = Stored(format: Pack.formatVersion, name: name, requires: requires.isEmpty ? nil : requires)
+        let format = isLegacy ? Self.legacyFormat : Pack.formatVersion
+        let stored = Stored(format: format, name: name, requires: requires.isEmpty ? nil : requires)
         return Array((try? JSONEncoder.sorted(isIndented: true).encode(stored)) ?? Data()) + [UInt8(ascii: "\n")]
     }
 }
@@ -31,6 +35,6 @@ extension PackManifest {
         guard version.format > 0, let stored = try? JSONDecoder().decode(Stored.self, from: Data(bytes)),
             let name = stored.name
         else { throw .invalidManifest }
-        self.init(name: name, requires: stored.requires ?? [])
+        self.init(name: name, requires: stored.requires ?? [], isLegacy: stored.format == Self.legacyFormat)
     }
 }

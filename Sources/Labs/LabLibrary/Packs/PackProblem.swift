@@ -46,7 +46,7 @@ enum PackProblem: Error, Equatable {
             "It has labs in both \(Self.quoted(first)) and \(Self.quoted(second)). Create a separate pack for each."
         case .invalidManifest: "Its \(PackManifest.fileName) is missing or damaged. Create it with shardlab pack."
         case .newerFormat(let format):
-            "It uses pack format \(format), and shardlab \(Release.version) reads format \(Pack.formatVersion). Update shardlab."
+            "It uses pack format \(format), and shardlab \(Release.version) reads up to format \(Pack.formatVersion). Update shardlab."
         case .invalidName(let name):
             "\(Self.quoted(name)) is not a valid pack name. Use up to \(PackLimits.maxNameBytes) lowercase letters, digits and hyphens."
         }

@@ -12,8 +12,6 @@ struct ShellState: Sendable {
     var secrets: [String: String] = [:]
     /// See `Shell.hidesCause`.
     var hidesCause = false
-    /// See `Shell.keepsUnsupportedLabels`.
-    var keepsUnsupportedLabels: Bool = false
     /// See `Shell.logsWrites`.
     var logsWrites = true
     /// In a fixed scenario, the globals that the lab's own code has declared, and the functions among them.

@@ -2,16 +2,16 @@ package import LabFormat
 
 extension [ProseBlock] {
     /// The text for a reader who has no picture: without the sentences of its paragraphs that are about the scene.
-    package func withoutSceneSentences(onlyMarked: Bool) -> [ProseBlock] {
+    package var withoutSceneSentences: [ProseBlock] {
         compactMap { block in
             if case .list(let start, let isTight, let items) = block {
-                let kept = items.map { $0.withoutSceneSentences(onlyMarked: true) }
+                let kept = items.map(\.withoutSceneSentences)
                 return .list(
                     start: start, isTight: isTight, items: zip(kept, items).filter { $0.isEmpty == $1.isEmpty }.map(\.0)
                 )
             }
             guard case .paragraph(let texts) = block else { return block }
-            let kept: [ProseText] = texts.sentences.filter { !$0.isAboutScene(onlyMarked: onlyMarked) }.flatMap(\.self)
+            let kept: [ProseText] = texts.sentences.filter { !$0.isAboutScene }.flatMap(\.self)
             return kept.plainText.allSatisfy(\.isWhitespace) && kept.count < texts.count ? nil : .paragraph(kept)
         }
     }
@@ -28,11 +28,6 @@ extension [ProseBlock] {
     }
 }
 
-extension Lab {
-    /// In older labs, the wording of a sentence decides whether it is about the scene.
-    package var marksSceneSentences: Bool { isWritten(for: [0, 10, 0]) }
-}
-
 extension Card {
     /// The parts of the scene that its text links to.
     var sceneNames: [String] {
@@ -44,9 +39,7 @@ extension Card {
         for case .prose(let blocks) in pieces {
             for case .paragraph(let texts) in blocks {
                 let words = texts.plainText.lowercased().split { !$0.isLetter }
-                if words.contains("watch") || texts.sentences.contains(where: { $0.isAboutScene(onlyMarked: false) }) {
-                    return true
-                }
+                if words.contains("watch") || texts.isAboutScene { return true }
             }
         }
         return false
@@ -54,13 +47,8 @@ extension Card {
 }
 
 extension [ProseText] {
-    /// Whether a sentence has a `watch:` link, links to the whole scene, or tells the reader to look at a part of it.
-    fileprivate func isAboutScene(onlyMarked: Bool) -> Bool {
-        if linkTargets.contains(where: { $0.lowercased().hasPrefix(LinkTarget.watchScheme) }) { return true }
-        guard !onlyMarked else { return false }
-        let verb: Substring = plainText.drop(while: \.isWhitespace).prefix(while: \.isLetter)
-        return sceneLinks.contains { $0.isEmpty || ["Watch", "Look", "See", "Notice"].contains(verb) }
-    }
+    /// Whether the text has a `watch:` link.
+    fileprivate var isAboutScene: Bool { linkTargets.contains { $0.lowercased().hasPrefix(LinkTarget.watchScheme) } }
 
     /// The parts that each `scene:` link names.
     fileprivate var sceneLinks: [[String]] {

@@ -36,10 +36,9 @@ extension Cluster {
     private var weakWrite: [RiskCause] {
         guard let write = riskHistory.weakWrite, let count = weakAcknowledgement(of: write.concern) else { return [] }
         // The key has no time, because a script of the lab may keep writing.
-        var cause = RiskCause(.weakWriteConcern, key: write.command) {
+        let cause = RiskCause(.weakWriteConcern, key: write.command) {
             [(write.command, "The command \(write.command) ran with w: \(count).")]
         }
-        cause.isBasic = false
         return [cause]
     }
 

@@ -28,8 +28,6 @@ package struct RiskCause {
     package typealias Finding = (subject: String, text: String)
 
     package let id: ID
-    /// Whether `risks()` reports it without `all`.
-    package var isBasic: Bool
     private let find: () -> [Finding]
 
     /// - Parameters:
@@ -37,7 +35,6 @@ package struct RiskCause {
     ///   - severity: For a setting that can be improved without removing the risk. Leave it out of the key.
     package init(_ kind: RiskKind, key: String, severity: Double = 0, find: @escaping () -> [Finding]) {
         id = ID(kind: kind, key: key, severity: severity)
-        isBasic = RiskKind.basic.contains(kind)
         self.find = find
     }
 

@@ -22,8 +22,8 @@ package struct RiskHistory: Sendable {
     package private(set) var keyChanges: [KeyChange] = []
     /// When each set was last reconfigured with `force` although it had a primary.
     package internal(set) var forcedReconfigurations: [ShardID: Micros] = [:]
-    /// False in a lab that keeps the narrower conditions of 0.12.0.
-    package fileprivate(set) var isStrict: Bool = false
+    /// False in a legacy edition that keeps the narrower conditions of 0.12.0.
+    package fileprivate(set) var isStrict: Bool = true
     /// The last write or commit that asked for too few acknowledgements.
     package private(set) var weakWrite: (command: String, concern: WriteConcern)?
     package private(set) var weakWriteCount: Int = 0
@@ -64,7 +64,7 @@ package struct RiskHistory: Sendable {
 }
 
 extension Cluster {
-    package mutating func useStrictRisks() { riskHistory.isStrict = true }
+    package mutating func useNarrowRisks() { riskHistory.isStrict = false }
 
     /// Call this before the default concerns are applied.
     mutating func noteRisks(of request: borrowing CommandRequest) {

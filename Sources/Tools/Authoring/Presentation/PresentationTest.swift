@@ -21,8 +21,7 @@ struct PresentationTest: Sendable {
             let walk = StepWalk(entering: session)
             next = walk.next
             guard test.options.step.map({ lab.steps[$0 - 1].line == walk.step.line }) ?? true else { continue }
-            let found = walk.sceneResults + walk.typedQuestions.map { leak(of: $0, in: walk, &others) }
-            results += found.map { $0.asPresentationTest(of: lab) }
+            results += walk.sceneResults + walk.typedQuestions.map { leak(of: $0, in: walk, &others) }
             results += walk.typedQuestions.compactMap { constantAnswer(to: $0, in: walk, &others) }
             if test.options.step != nil { break }
         }

@@ -10,7 +10,6 @@ extension KeySet {
         let standard = SandboxConfiguration()
         let shards: ValueKind = .either([.count(0...Limits.shards), .list(.mapping(shard), count: 1...Limits.shards)])
         let replicas: [String] = stride(from: 1, through: Limits.replicas, by: 2).map { String($0) }
-        let loadTests = ModelOptions.loadTestVersions.map { String($0) }
         let regions: [String] = Region.atlasNames.split(separator: ", ").map { String($0) }
         let keys: [YAMLKey] = [
             YAMLKey("shards", shards, "The number of shards, or a list of them; by default \(standard.shards)."),
@@ -25,12 +24,13 @@ extension KeySet {
                 "hosts", hostNames,
                 "Hosts without processes, by name or IPv4 address, on which the learner builds a cluster."),
             YAMLKey("prometheus", .flag, "Whether Prometheus scrapes the servers of all services."),
-            YAMLKey("filesystemCache", .flag, "Whether loads read from disk only what does not fit in memory."),
-            YAMLKey("realisticOplog", .flag, "Whether loads fill the oplog, and idle primaries write no-ops."),
+            YAMLKey(
+                "filesystemCache", .flag,
+                "Whether loads read from disk only what does not fit in memory; by default true."),
+            YAMLKey(
+                "realisticOplog", .flag,
+                "Whether loads fill the oplog, and idle primaries write no-ops; by default true."),
             YAMLKey("fileOwners", .flag, "Whether the service needs a `chown` to use a new data directory."),
-            YAMLKey("oplogDiffs", .flag, "Whether the oplog shows an update as a diff, as the server does."),
-            YAMLKey("keepFileSizes", .flag, "Whether deleted documents take up disk space until `compact` runs."),
-            YAMLKey("loadTest", .choice(loadTests), "The version of shard_test.py; by default 1."),
             YAMLKey(
                 "indexBuildRate", .count(SandboxConfiguration.indexBuildRates),
                 "The documents per second that a shard scans for `createIndex`."),
@@ -40,9 +40,6 @@ extension KeySet {
                 "settle", .pattern("^[0-9]"),
                 "The time that passes after a member starts, stops or is reconfigured, such as 15s."),
             YAMLKey("localhost", hostNames, "Other names and IPv4 addresses of the learner's machine."),
-            YAMLKey(
-                "realisticProcesses", .flag,
-                "Whether servers on hosts stop, start and connect as real ones do."),
         ]
         return KeySet("`sandbox`", keys)
     }

@@ -4,9 +4,9 @@ import LabShell
 import SystemIO
 
 extension Benchmark {
-    /// What `documents: fixed` adds to a step's verdicts, and to moving half the documents.
+    /// What protecting the documents adds to a step's verdicts, and to moving half the documents.
     static let documents = Benchmark(name: "documents") { () -> [BenchResult] in
-        let sessions = try ["documents: fixed", ""].map(documentsSession)
+        let sessions = try ["", "documents: open"].map(documentsSession)
         func measure(_ name: String, maxAdded: Double?, what: String, _ work: (inout Session) throws -> Void) throws
             -> BenchResult
         {

@@ -18,7 +18,7 @@ struct AttemptLimitTests {
 
     private static func lab(isPuzzle: Bool) throws -> AssignedLab {
         let cases =
-            "kind: puzzle\nshardlab: 0.11.0\ncases: [{ id: a, title: A }, { id: b, title: B }, { id: c, title: C }]"
+            "kind: puzzle\ncases: [{ id: a, title: A }, { id: b, title: B }, { id: c, title: C }]"
         let lab = try AssignedLab(
             """
             ---

@@ -4,7 +4,8 @@ import LabFormat
 
 /// A lab with 40 orders, whose first step asks for an index.
 struct ConstraintLab {
-    var head = "documents: fixed"
+    var head = ""
+    var isLegacy = false
     var setup = ""
     var keys = ""
     var blocks = ""
@@ -69,7 +70,8 @@ struct ConstraintLab {
     }
 
     func session() throws -> Session {
-        try Session(Sample.lab(text), identity: SessionIdentity(lab: "sample/sample", learner: "ann"))
+        try Session(
+            Sample.lab(text, isLegacy: isLegacy), identity: SessionIdentity(lab: "sample/sample", learner: "ann"))
     }
 
     /// The failures and warnings of the lab's tests for its first step.

@@ -171,7 +171,7 @@ struct FixedDocumentsTests {
             ]
             return changes[number(below: changes.count)]
         }
-        var session = try ConstraintLab(head: "shardlab: 0.13.0", setup: Self.sharded + "\n" + Self.load).session()
+        var session = try ConstraintLab(setup: Self.sharded + "\n" + Self.load).session()
         var failures = 0
         for _ in 0..<12 {
             let change = harmless()

@@ -4,9 +4,8 @@ import Testing
 
 @testable import LabEngine
 
-@Suite("The defaults of 0.13.0")
+@Suite("The constraints that every lab has")
 struct SafeDefaultsTests {
-    private static let safe = "shardlab: 0.13.0"
     private static let removal = #"db = connect("shard-01-a/shop"); rs.remove(rs.conf().members[2].host)"#
     private static let weakWrite = "db.notes.insertOne({}, { writeConcern: { w: 1 } })"
 
@@ -21,53 +20,44 @@ struct SafeDefaultsTests {
         (#"connect("shard-01-a/shop").setProfilingLevel(2)"#, "diagnostics-on"),
     ])
     func harmCostsThePointsUnlessTheStepAcceptsIt(_ command: String, _ id: String) throws {
-        for head in [Self.safe, "rejects: [harm]"] {
-            var session = try ConstraintLab(head: head).session()
-            #expect(session.currentVerdicts.constraints.isEmpty)
-            session.type(ConstraintLab.solution, .command(command), .check)
-            #expect(session.currentVerdicts.brokenConstraints.map(\.id) == [id])
-            #expect(session.points == 0)
-        }
-        #expect(try broken(in: ConstraintLab(head: Self.safe, keys: "accepts: { \(id): Fine. }"), after: command) == [])
-        #expect(try broken(in: ConstraintLab(head: "shardlab: 0.12.0"), after: command) == [])
+        var session = try ConstraintLab().session()
+        session.type(ConstraintLab.solution, .command(command), .check)
+        #expect(session.currentVerdicts.brokenConstraints.map(\.id) == [id])
+        #expect(session.points == 0)
+        #expect(try broken(in: ConstraintLab(keys: "accepts: { \(id): Fine. }"), after: command) == [])
+        #expect(try broken(in: ConstraintLab(isLegacy: true), after: command) == [])
+        #expect(try broken(in: ConstraintLab(head: "rejects: [harm]", isLegacy: true), after: command) == [id])
     }
 
     @Test func theHarmsShareOneVerdictWhileTheyHold() throws {
-        let session = try ConstraintLab(head: Self.safe, keys: "rejects: [no-headroom]").session()
+        let session = try ConstraintLab(keys: "rejects: [no-headroom]").session()
         #expect(session.currentVerdicts.constraints.map(\.id) == ["documents", "no-headroom", "harm"])
     }
 
     @Test func acceptingOneRiskHidesNoOther() throws {
-        let lab = ConstraintLab(head: Self.safe, keys: "accepts: { no-failover: One host. }")
+        let lab = ConstraintLab(keys: "accepts: { no-failover: One host. }")
         #expect(try broken(in: lab, after: #"faults.kill("shard-01-c")"#) == ["member-down"])
     }
 
     @Test func theScenarioAndTheDocumentsCanBeOpened() throws {
-        #expect(try broken(in: ConstraintLab(head: Self.safe), after: "db.orders.drop()") == ["documents"])
-        let open = ConstraintLab(head: Self.safe + "\ndocuments: open\nscenario: open\nsandbox: { oplogDiffs: false }")
+        #expect(try broken(in: ConstraintLab(), after: "db.orders.drop()") == ["documents"])
+        let open = ConstraintLab(head: "documents: open\nscenario: open")
         #expect(try broken(in: open, after: "db.orders.drop()") == [])
-        let update = "db.orders.updateOne({}, { $inc: { total: 1 } })"
-        let diff =
-            #"connect("shard-01/local").oplog.rs.countDocuments({ "o.$v": 2 }) + connect("shard-02/local").oplog.rs.countDocuments({ "o.$v": 2, ns: "shop.orders" })"#
-        for (lab, isRealistic) in [(ConstraintLab(head: Self.safe), true), (open, false)] {
-            var session = try lab.session()
-            #expect(session.plan.lab.fixesScenario == isRealistic)
-            session.type(.command(update))
-            #expect((session.type(.command(diff)).printed != "0") == isRealistic)
-        }
+        #expect(try ConstraintLab().session().plan.lab.fixesScenario && !open.session().plan.lab.fixesScenario)
     }
 
     @Test func theEditionHasTheEffectiveSettings() throws {
         let edition = { (lab: ConstraintLab) in LabDigest.logic(try Sample.lab(lab.text)) }
-        let spelledOut = ConstraintLab(head: Self.safe + "\ndocuments: fixed\nsandbox: { oplogDiffs: true }")
-        #expect(try edition(spelledOut) == edition(ConstraintLab(head: Self.safe)))
-        let reasons = ["One", "Another"].map { ConstraintLab(head: Self.safe, keys: "accepts: { outage: \($0) }") }
+        let spelledOut = ConstraintLab(head: "documents: fixed\nsandbox: { realisticOplog: true, oplogDiffs: false }")
+        #expect(try edition(spelledOut) == edition(ConstraintLab()))
+        let reasons = ["One", "Another"].map { ConstraintLab(keys: "accepts: { outage: \($0) }") }
         #expect(try edition(reasons[0]) == edition(reasons[1]))
     }
 
-    @Test(arguments: [(safe, ["weak-write-concern"]), ("", [])])
-    func twoOfFiveIsNoMajority(_ key: String, _ expected: [String]) throws {
-        let lab = ConstraintLab(head: key + "\nsandbox: { replicas: 5 }", keys: "rejects: [weak-write-concern]")
+    @Test(arguments: [(false, ["weak-write-concern"]), (true, [])])
+    func twoOfFiveIsNoMajority(isLegacy: Bool, _ expected: [String]) throws {
+        let lab = ConstraintLab(
+            head: "sandbox: { replicas: 5 }", isLegacy: isLegacy, keys: "rejects: [weak-write-concern]")
         #expect(try broken(in: lab, after: Self.weakWrite.replacing("w: 1", with: "w: 2")) == expected)
         #expect(try broken(in: lab, after: Self.weakWrite.replacing("w: 1", with: "w: 3")) == [])
     }
@@ -131,13 +121,13 @@ struct SafeDefaultsTests {
         ),
     ])
     func theTestsReport(_ blocks: String, _ words: String) throws {
-        let findings = try ConstraintLab(head: Self.safe, blocks: blocks).findings(isStrict: true)
+        let findings = try ConstraintLab(blocks: blocks).findings(isStrict: true)
         #expect(findings.contains { $0.contains(words) }, "\(findings)")
     }
 
     @Test func aRunThatFailsCallsNoCommentNeedless() throws {
         let blocks = "```shell wrong \"right after all\" fails=Indexed\n\(ConstraintLab.solution.line())\n```"
-        let lab = ConstraintLab(head: Self.safe, blocks: blocks, comment: "// evidence ok: nothing is drawn")
+        let lab = ConstraintLab(blocks: blocks, comment: "// evidence ok: nothing is drawn")
         let findings = try lab.findings(isStrict: true)
         #expect(!findings.isEmpty)
         #expect(!findings.contains { $0.contains("silences") }, "\(findings)")
@@ -158,21 +148,20 @@ struct SafeDefaultsTests {
             db.orders.createIndex({ to: 1 })
             ```
             """
-        var lab = ConstraintLab(head: Self.safe, blocks: blocks, comment: "// evidence ok: nothing is drawn")
+        var lab = ConstraintLab(blocks: blocks, comment: "// evidence ok: nothing is drawn")
         #expect(try lab.findings(isStrict: true) == [])
         lab.comment = "// evidence ok:"
         #expect(try lab.findings(isStrict: true) == ["comment (Indexed): This comment gives no reason. Add one."])
     }
 
-    @Test(arguments: [(safe, "north", 0), ("shardlab: 0.12.0", "${home}", 1)])
-    func foldedCodeHasTheVariablesValue(_ key: String, _ shown: String, _ warnings: Int) throws {
+    @Test func foldedCodeHasTheVariablesValue() throws {
         let runbook = "<details>\n<summary>Runbook</summary>\n\n```javascript\nconnect(\"${home}\")\n```\n\n</details>"
-        let lab = ConstraintLab(head: key + "\nvariables: { home: { pick: [north] } }", blocks: runbook)
-        #expect(ScenarioLab.lint(lab.text).count { $0.rule == "variable-in-code" } == warnings)
+        let lab = ConstraintLab(head: "variables: { home: { pick: [north] } }", blocks: runbook)
+        #expect(ScenarioLab.lint(lab.text).allSatisfy { $0.rule != "variable-in-code" })
         let texts = try lab.session().step.nodes.compactMap {
             if case .prose(let prose) = $0 { prose.markdown } else { nil }
         }
-        #expect(texts.joined().contains("connect(\"\(shown)\")"))
+        #expect(texts.joined().contains("connect(\"north\")"))
     }
 
     @Test func aSetThatWasReplacedHasNoMembersDown() throws {
@@ -185,7 +174,7 @@ struct SafeDefaultsTests {
         }
         let setup = start(in: "/data/old") + [#"db = connect("mongodb://a,b,c/shop?replicaSet=rs0")"#]
         let lab = ConstraintLab(
-            head: Self.safe + "\nsandbox: { hosts: [a, b, c] }", setup: setup.joined(separator: "\n"))
+            head: "sandbox: { hosts: [a, b, c] }", setup: setup.joined(separator: "\n"))
         var session = try lab.session()
         let stops = ["a", "b", "c"].map { "ssh \($0) pkill -9 mongod" }
         for command in ["mongodump --host rs0/a,b,c"] + stops + start(in: "/data/new") + [
@@ -199,7 +188,7 @@ struct SafeDefaultsTests {
     @Test(arguments: 1...3 as ClosedRange<UInt64>)
     func randomHarmlessChangesToAStandaloneBreakNothing(seed: UInt64) throws {
         let setup = #"servers.start("a", "mongod --bind_ip_all"); db = connect("a:27017/shop")"#
-        var session = try ConstraintLab(head: Self.safe + "\nsandbox: { hosts: [a] }", setup: setup).session()
+        var session = try ConstraintLab(head: "sandbox: { hosts: [a] }", setup: setup).session()
         var generator = Generator(seed: seed)
         var directory = "/data/db"
         var set = ""

@@ -45,15 +45,15 @@ import Testing
         "the front matter": Roles(
             lab: lab(head: "@"),
             logic: [
-                "shardlab": ("", "shardlab: 0.13.0"), "kind": (cases, cases + "\nkind: puzzle"),
+                "kind": (cases, cases + "\nkind: puzzle"),
                 "modes": ("", "modes: [lab]"), "sandbox": ("", "sandbox: { shards: 1 }"),
-                "database": ("", "database: shop"), "scenario": ("", "scenario: fixed"),
-                "documents": ("", "documents: fixed"), "rejects": ("", "rejects: [harm]"), "data": ("", data),
+                "database": ("", "database: shop"), "scenario": ("", "scenario: open"),
+                "documents": ("", "documents: open"), "rejects": ("", "rejects: [no-headroom]"), "data": ("", data),
                 "variables": ("", "variables: { a: { int: [1, 2] } }"), "cases": ("", cases),
                 "language": ("", "language: de"),
             ],
             text:
-                "title difficulty minutes tags capability source concepts rules commands prerequisites description scene author"
+                "title shardlab difficulty minutes tags capability source concepts rules commands prerequisites description scene author"
         ),
         "a case": Roles(
             lab: lab(head: cases.replacing("id: a", with: "@")), logic: ["id": ("id: a", "id: c")],
@@ -75,7 +75,7 @@ import Testing
                 "separator": option("separator: semicolon"), "header": option("header: 2"),
             ]),
         BlockKind.step.phrase: Roles(
-            lab: lab(head: "shardlab: 0.13.0", "```step\nminutes: 5\n@\n```"),
+            lab: lab("```step\nminutes: 5\n@\n```"),
             logic: [
                 "points": ("points: 5", "points: 6"), "modes": ("", "modes: [lab]"), "data": ("", data),
                 "allow": ("", "allow: [documents]"), "fixed": ("", "fixed: [traffic.scale]"),

@@ -75,7 +75,7 @@ struct OversightTests {
 
     @Test func aFailingSolutionNamesTheShownCommandThatItSkips() throws {
         let report = try report(
-            sandbox: "{ hosts: [db-1, db-2], realisticProcesses: true }",
+            sandbox: "{ hosts: [db-1, db-2] }",
             block("shell setup", #"servers.start("db-2", "mongod --bind_ip_all")"#)
                 + block("shell", "1 + 1\nmongosh --host db-2")
                 + block("check \"Stored\"", #"connect("db-2/test").a.countDocuments() == 1"#)

@@ -1,7 +1,7 @@
 import LabSandbox
 import Signatures
 
-/// The risks that only `risks({ all: true })` reports.
+/// The risks of operating a cluster or a service.
 extension RiskExperiment {
     private static let set: String = """
         db.adminCommand({ setDefaultRWConcern: 1, defaultWriteConcern: { w: "majority" } })

@@ -9,8 +9,7 @@ import Testing
         let page = try String(contentsOf: file, encoding: .utf8)
         let table = try #require(page.firstMatch(of: /\| risk \| holds if \|\n\|---\|---\|\n((?:\|.*\n)*)/)).1
         let rows = RiskKind.allCases.map {
-            let mark = RiskKind.basic.contains($0) ? "" : " †"
-            return "| [`\($0.rawValue)`](\($0.definition.source))\(mark) | \($0.definition.condition) |\n"
+            "| [`\($0.rawValue)`](\($0.definition.source)) | \($0.definition.condition) |\n"
         }
         try Golden.expect(
             page.replacingCharacters(in: table.startIndex..<table.endIndex, with: rows.joined()), in: file)

@@ -29,17 +29,16 @@ struct RiskTests {
     @Test("A risk holds where it does harm, and not for a near miss", arguments: RiskExperiment.all)
     func experiment(_ experiment: RiskExperiment) throws {
         var reckless = try bench(experiment.sandbox, after: experiment.setup)
-        if experiment.kind == .memberDown { reckless.sandbox.useStrictRisks() }
         var careful = reckless
         _ = try output(of: experiment.reckless, on: &reckless)
         _ = try output(of: experiment.nearMiss, on: &careful)
         let state = reckless.sandbox.stateHash()
         let ofKind = "filter(r => r.id == '\(experiment.kind.rawValue)')"
-        let finding = reckless.run("risks({ all: true }).\(ofKind).map(r => `${r.subject}: ${r.message}`)[0]")
+        let finding = reckless.run("risks().\(ofKind).map(r => `${r.subject}: ${r.message}`)[0]")
         #expect(finding.hasPrefix(experiment.finding))
         #expect(reckless.sandbox.stateHash() == state)
         #expect(careful.run(Self.ids) == "")
-        #expect(careful.run("risks({ all: true }).\(ofKind).length") == "0")
+        #expect(careful.run("risks().\(ofKind).length") == "0")
         let isBasic = !RiskExperiment.operations.contains { $0.testDescription == experiment.testDescription }
         #expect(reckless.run("risks().\(ofKind).length > 0") == "\(isBasic)")
 
@@ -77,7 +76,7 @@ struct RiskTests {
                 load.start({ namespace: "test.events", batch: 10000, keys: { distribution: "\(distribution)", high: 1e9 } })
                 wait("5s")
                 """)
-        #expect(bench.run("risks({ all: true }).map(risk => risk.id).join()") == ids)
+        #expect(bench.run("risks().map(risk => risk.id).join()") == ids)
     }
 
     @Test func aSandboxWithoutAClusterHasOnlyTheRisksOfItsCloud() throws {
@@ -101,7 +100,7 @@ struct RiskTests {
                 faults.kill("shard-01-a"); faults.kill("shard-01-b")
                 \(source)
                 """)
-        #expect(bench.run("risks({ all: true }).some(risk => risk.id == 'outage')") == "\(holds)")
+        #expect(bench.run("risks().some(risk => risk.id == 'outage')") == "\(holds)")
     }
 
     @Test(arguments: [
@@ -123,7 +122,7 @@ struct RiskTests {
                 wait("30s")
                 \(then)
                 """)
-        let messages = bench.run("risks({ all: true }).map(risk => risk.message).join()")
+        let messages = bench.run("risks().map(risk => risk.message).join()")
         #expect(finding.isEmpty ? messages.isEmpty : messages.hasPrefix(finding))
         #expect(bench.run(Self.ids) == "")
     }
@@ -142,7 +141,7 @@ struct RiskTests {
                 load.start({ namespace: "test.events", batch: 10, thinkTime: "1s" }); wait("3s")
                 faults.kill("shard-01-a"); faults.kill("shard-01-b"); wait("90s"); load.stop()
                 """)
-        let hasOutage = "risks({ all: true }).some(risk => risk.id == 'outage')"
+        let hasOutage = "risks().some(risk => risk.id == 'outage')"
         #expect(bench.run(hasOutage) == "true")
         for source in ["atlas.deleteCluster('p', 'c'); wait('4m')", create] {
             _ = try output(of: source, on: &bench)

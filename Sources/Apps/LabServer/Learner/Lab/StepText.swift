@@ -92,7 +92,7 @@ struct StepText {
             let pieces = card.pieces.enumerated().map { index, piece -> Markup in
                 switch piece {
                 case .prose(let blocks) where lacksPlayer:
-                    prose.blocks(blocks.withoutSceneSentences(onlyMarked: plan.lab.marksSceneSentences))
+                    prose.blocks(blocks.withoutSceneSentences)
                 case .prose(let blocks): prose.cached(.piece(card: position, index: index)) { prose.blocks(blocks) }
                 case .node(let other) where other.isFixedText:
                     prose.cached(.piece(card: position, index: index)) { node(other) }

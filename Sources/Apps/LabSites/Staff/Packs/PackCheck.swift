@@ -11,6 +11,7 @@ struct PackCheck {
     struct Request: Codable {
         let fileName: String
         let content: Data
+        let isLegacy: Bool
     }
 
     private typealias Finding = PackReport.Finding
@@ -24,7 +25,7 @@ struct PackCheck {
     /// - Parameter library: The server's labs, which the pack may refer to but not replace.
     static func report(on request: Request, library: LabSearchPath, progress: (PackProgress) -> Void) -> PackReport {
         do {
-            let pack = try Pack(bytes: Array(request.content), fileName: request.fileName)
+            let pack = try Pack(bytes: Array(request.content), fileName: request.fileName, isLegacy: request.isLegacy)
             return try PackCheck(pack: pack, server: library, library: library.checking(upload: pack)).report(progress)
         } catch {
             return PackReport([Finding((error as? any UserError)?.message ?? "\(error)")])
@@ -97,9 +98,11 @@ struct PackCheck {
             guard let text = result.failure ?? result.warning else { return nil }
             var step: String = result.step.map { "Step \u{201C}\($0)\u{201D}, " } ?? ""
             if let id = result.labCase { step += "case \(id), " }
+            // A legacy edition need not pass today's tests, as long as it starts.
+            let isRequired = !folder.isLegacy || result.kind == .begins
             return finding(
                 "\(step)\(result.kind.name) \u{201C}\(result.subject)\u{201D}: \(text)", at: result.path ?? report.path,
-                line: result.line, source: "test", isError: !result.passed)
+                line: result.line, source: "test", isError: !result.passed && isRequired)
         }
         let untested = Finding("The lab has nothing that can be tested.", file: relative(report.path))
         return report.results.isEmpty ? [untested] : found.filter { seen.insert($0).inserted }

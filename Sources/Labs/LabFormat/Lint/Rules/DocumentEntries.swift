@@ -14,7 +14,7 @@ enum DocumentEntries {
             )
         }
         guard lab.fixesDocuments else {
-            return ("This entry has no effect in this lab", "Add `documents: fixed` to the front matter")
+            return ("This entry has no effect in this lab", "Remove `documents: open` from the front matter")
         }
         let kinds = DocumentDamage.allCases.map(\.rawValue)
         let kind = entry.path.dropFirst().joined(separator: ".")

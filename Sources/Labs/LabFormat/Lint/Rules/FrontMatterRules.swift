@@ -29,19 +29,6 @@ enum StepModes: LabRule {
     }
 }
 
-/// Checks that a lab with hosts has chosen whether its processes are realistic.
-enum HostProcesses: LabRule {
-    static func check(_ linted: LintedLab) {
-        guard let hosts = linted.lab.hostsParameter,
-            !linted.lab.effectiveSandbox.contains(where: { $0.key == "realisticProcesses" })
-        else { return }
-        linted.findings.report(
-            .hostProcesses, at: hosts.position,
-            "Servers in this sandbox restart instantly, so commands can pass here that fail on real ones",
-            "Add `realisticProcesses: true` to `sandbox`, or `false` to keep the lab as it is")
-    }
-}
-
 /// Checks that a lab's prerequisites exist and do not include the lab itself.
 enum Prerequisites: LabRule {
     static func check(_ linted: LintedLab) {

@@ -54,7 +54,7 @@ enum PictureSettings: LabRule {
         // A variable gives the name, which only `test` can check.
         guard !name.hasSuffix("$") else { return }
         func report(_ message: String, _ remedy: String) {
-            linted.findings.report(Rule.unknownMetric.asError(in: linted.lab), at: series.offset, message, remedy)
+            linted.findings.report(.unknownMetric, at: series.offset, message, remedy)
         }
         guard let metric = metrics.first(where: { $0.name == name }) else {
             let remedy = didYouMean(name, in: metrics.map(\.name))

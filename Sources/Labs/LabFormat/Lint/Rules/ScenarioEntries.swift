@@ -15,7 +15,7 @@ enum ScenarioEntries: LabRule {
                 if !lab.fixesScenario {
                     linted.findings.report(
                         .scenarioEntry, at: first.position, "`\(key)` has no effect in this lab",
-                        "Add `scenario: fixed` to the front matter")
+                        "Remove `scenario: open` from the front matter")
                 }
                 for entry in entries {
                     guard let (message, remedy) = problem(with: entry.name, linted) else { continue }

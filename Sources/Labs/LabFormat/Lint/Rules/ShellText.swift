@@ -170,7 +170,7 @@ private struct ShellReader {
                 let message = PlainAnswer.misreading(of: excerpt.text, parsed: expression)
             {
                 let number: String? = PlainAnswer.numberRemedy(for: excerpt.text)
-                let rule: Rule = number == nil ? .plainAnswer : Rule.plainAnswer.asError(in: linted.lab)
+                let rule: Rule = number == nil ? .plainAnswer : Rule.plainAnswer.asError
                 linted.findings.report(rule, at: excerpt.offset, message, number ?? plainRemedy)
             }
         }

@@ -48,7 +48,7 @@ struct VariableUses {
     }
 
     private mutating func read(_ step: Step) {
-        nodes(step.nodes, fillsCode: linted.lab.hasSafeDefaults)
+        nodes(step.nodes, fillsCode: true)
         let texts = step.parts + step.revealed + [step.caption].compactMap(\.self)
         for line in Set(texts.map(\.position.line)).sorted() { plain(linted.source.line(line)) }
         for block in step.given { plain(linted.source.line(block.line)) }
@@ -165,11 +165,10 @@ struct VariableUses {
                 use(occurrence.name, at: offset)
                 continue
             }
-            let place = linted.lab.hasSafeDefaults ? "Move it into a step" : "Set `shardlab: 0.13.0`"
             linted.findings.report(
                 .variableInCode, at: offset,
                 "Variables are not replaced in this block, so learners see `${\(occurrence.name)}`",
-                "\(place), or use inline code. If it is not meant as the lab's variable, rename one of them")
+                "Move it into a step, or use inline code. If it is not meant as the lab's variable, rename one of them")
         }
     }
 

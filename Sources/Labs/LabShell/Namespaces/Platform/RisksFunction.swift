@@ -4,16 +4,11 @@ import PlatformCore
 import Signatures
 
 let risksFunction: Method = Method(
-    "risks",
-    [
-        .options([MethodOption("all", .flag, "Whether to include every risk that a review lists.", default: "false")])
-            .optional
-    ], .reads, "What would be reckless in production, the worst first.",
-    example: "risks({ all: true }).map(risk => risk.message)",
+    "risks", [], .reads, "What would be reckless in production, the worst first.",
+    example: "risks().map(risk => risk.message)",
     fields: ["id": "the kind of risk", "subject": "what it concerns", "message": "the figures and the advice"]
 ) { machine, call in
-    let isAll = try !call[0].isNullish && machine.options(call[0], at: call.span)["all"]?.truthy == true
-    let causes = try machine.simulation(for: "risks", at: call.span).copy.riskCauses.filter { isAll || $0.isBasic }
+    let causes = try machine.simulation(for: "risks", at: call.span).copy.riskCauses
     try machine.step(50 * causes.count, at: call.span)
     let documents = causes.risks.map { risk -> BSONValue in
         ["id": .string(risk.kind.rawValue), "subject": .string(risk.subject), "message": .string(risk.message)]

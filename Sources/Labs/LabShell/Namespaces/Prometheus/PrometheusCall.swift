@@ -27,9 +27,8 @@ struct PrometheusCall {
     let arguments: Arguments
     let sandbox: SandboxPointer
     private let recording: Recording
-    private let keepsUnsupportedLabels: Bool
 
-    init(_ arguments: Arguments, on sandbox: SandboxPointer, keepsUnsupportedLabels: Bool) throws(CommandError) {
+    init(_ arguments: Arguments, on sandbox: SandboxPointer) throws(CommandError) {
         guard let recording = sandbox.copy.platform.traffic.recording?.value else {
             throw .badValue("This sandbox has no Prometheus. A lab turns it on with sandbox: { prometheus: true }.")
         }
@@ -39,7 +38,6 @@ struct PrometheusCall {
         self.arguments = arguments
         self.sandbox = sandbox
         self.recording = recording
-        self.keepsUnsupportedLabels = keepsUnsupportedLabels
     }
 
     func query() throws(CommandError) -> Reply {
@@ -65,8 +63,7 @@ struct PrometheusCall {
     }
 
     func testRules() throws(CommandError) -> Reply {
-        let file = try RuleFile(
-            try file(try arguments.string(0, "the file's name")), keepsUnsupportedLabels: keepsUnsupportedLabels)
+        let file = try RuleFile(try file(try arguments.string(0, "the file's name")))
         let options = try arguments.options(1)
         let grid = try minutes(in: options)
         guard grid.count <= PromQLLimits.steps else {
@@ -79,9 +76,7 @@ struct PrometheusCall {
         } catch {
             throw file.locate(error)
         }
-        var reply = show(graph, names: Set(file.rules.flatMap(\.expression.names)).sorted())
-        reply.warnings = file.warnings.map { "Warning: " + $0 }
-        return reply
+        return show(graph, names: Set(file.rules.flatMap(\.expression.names)).sorted())
     }
 
     private func show(_ graph: Graph, names: [String] = []) -> Reply {

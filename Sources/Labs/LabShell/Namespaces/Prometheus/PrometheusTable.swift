@@ -83,9 +83,7 @@ private func prometheusMethod(
         try machine.checkMarks(in: .array(values), at: call.span)
         let arguments = Arguments(method, values, parameters: parameters)
         let outcome = Result {
-            try body(
-                try PrometheusCall(
-                    arguments, on: sandbox, keepsUnsupportedLabels: machine.state.keepsUnsupportedLabels))
+            try body(try PrometheusCall(arguments, on: sandbox))
         }
         try machine.countWork(at: call.span)
         do {

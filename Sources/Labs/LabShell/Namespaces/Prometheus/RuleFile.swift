@@ -11,17 +11,13 @@ struct RuleFile {
     private static let maxLabels: Int = 30
 
     private let source: SourceFile
-    /// Whether a label that cannot be expanded is loaded as it is written, instead of being refused.
-    private let keepsUnsupportedLabels: Bool
-    private(set) var warnings: [String] = []
     private(set) var rules: [PrometheusRule] = []
     /// The `expr` of each rule.
     private var expressions: [YAMLValue] = []
     /// The name and the labels of each rule, as they are written.
     private var identities: Set<[String: String]> = []
 
-    init(_ source: SourceFile, keepsUnsupportedLabels: Bool) throws(CommandError) {
-        self.keepsUnsupportedLabels = keepsUnsupportedLabels
+    init(_ source: SourceFile) throws(CommandError) {
         guard source.text.utf8.count <= Self.maxBytes else {
             throw .inFile(source.name, line: 1, "A rule file can have at most \(Self.maxBytes >> 10) KiB.")
         }
@@ -203,10 +199,7 @@ struct RuleFile {
         do {
             return try AlertTemplateParser.parse(tokens)
         } catch {
-            guard keepsUnsupportedLabels else { throw source.locate(error, in: entry.value) }
-            warnings.append(
-                "\(source.name):\(entry.keyOffset): The label \(entry.key) is not expanded. \(error.message)")
-            return nil
+            throw source.locate(error, in: entry.value)
         }
     }
 

@@ -1,0 +1,45 @@
+import Foundation
+import Signatures
+
+/// The settings of a legacy edition: one that was stored, packed or bundled before 0.14.0, when `shardlab` selected
+/// the rules. Its tasks may need what is forbidden today, and its work is stored under the hash of these settings.
+package struct LegacySettings: Sendable, Hashable {
+    /// Whether constraints and realistic switches are on unless the lab turns them off.
+    package let hasSafeDefaults: Bool
+    /// False for the narrower conditions of 0.12.0.
+    package let hasStrictRisks: Bool
+    /// Whether an answer's change counts even if the answer ends with a read.
+    package let gradesAllWrites: Bool
+    /// False to keep the variables' values of 0.11.0, such as a password that learners have typed.
+    let followsComposeSpecification: Bool
+    let hashedSandbox: [SandboxParameter]
+}
+
+extension Lab {
+    /// Replaces today's defaults with those of the release that the lab names.
+    ///
+    /// - Parameter rejected: The risks in the front matter's `rejects`.
+    mutating func applyLegacySettings(frontMatter: Fields, rejected: [RiskKind]) {
+        func isWritten(for version: [Int]) -> Bool { release?.lexicographicallyPrecedes(version) == false }
+        let hasSafeDefaults = isWritten(for: [0, 13, 0])
+        legacy = LegacySettings(
+            hasSafeDefaults: hasSafeDefaults,
+            hasStrictRisks: hasSafeDefaults || !rejected.isEmpty
+                || steps.contains { $0.rejectedRisks.contains(.memberDown) },
+            gradesAllWrites: isWritten(for: [0, 10, 0]), followsComposeSpecification: isWritten(for: [0, 12, 0]),
+            hashedSandbox: hasSafeDefaults ? Self.addingRealisticSwitches(to: sandbox) : sandbox)
+        var defaults = usesLoadScript ? [SandboxParameter(default: "1", for: "loadTest")] : []
+        if !hasSafeDefaults {
+            if frontMatter.entry("scenario") == nil { fixesScenario = false }
+            if frontMatter.entry("documents") == nil { fixesDocuments = false }
+            rejectedRisks = rejected
+            defaults += ["filesystemCache", "realisticOplog", "keepFileSizes", "oplogDiffs", "realisticProcesses"].map {
+                SandboxParameter(default: "false", for: $0)
+            }
+        }
+        let written = Set(sandbox.map(\.key))
+        sandbox += defaults.filter { !written.contains($0.key) }
+        let dropped = ProcessInfo.processInfo.environment["DROP"] ?? ""  // EXPERIMENT
+        sandbox.removeAll { dropped.contains($0.key) }  // EXPERIMENT
+    }
+}

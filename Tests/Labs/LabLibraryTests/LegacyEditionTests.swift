@@ -1,0 +1,85 @@
+import Foundation
+import LabEngine
+import LabFormat
+import TestSupport
+import Testing
+
+@testable import LabLibrary
+
+@Suite("The origin of a lab decides its rules")
+struct LegacyEditionTests {
+    private static func text(head: String = "", setup: String = "") -> String {
+        """
+        ---
+        title: Orders
+        sandbox: { shards: 1 }
+        \(head)
+        ---
+
+        ```shell setup
+        db.orders.insertMany(Array.from({ length: 100 }, (_, _id) => ({ _id })))
+        \(setup)
+        ```
+
+        ## Shrink
+
+        ```check points=5 "At most 50 orders"
+        db.orders.countDocuments() <= 50
+        ```
+
+        ```shell solution
+        db.orders.renameCollection("archive")
+        ```
+        """
+    }
+
+    private func texts(in folder: LabsFolder) throws -> LogicTexts { try folder.texts(ofLab: "shop/orders") }
+
+    private func pack(_ text: String = text(), isLegacy: Bool) throws -> Pack {
+        let pack = try Pack(name: "shop", files: ["shop/orders.md": Array(text.utf8)], isLegacy: isLegacy)
+        return try Pack(bytes: pack.archive(), fileName: "shop.labs")
+    }
+
+    private func sessionAfterDeleting(in texts: LogicTexts) throws -> Session {
+        let lab = try PlayableLab.edition(texts).lab
+        var session = try Session(lab, identity: SessionIdentity(lab: lab.id, learner: "ann"))
+        _ = session.handle(.command("db.orders.deleteMany({})"))
+        _ = session.handle(.check)
+        return session
+    }
+
+    @Test(arguments: ["", "shardlab: 0.1.0", "shardlab: 0.12.0", "shardlab: 0.13.0"])
+    func deletingTheDataOfALabFileEarnsNothing(_ key: String) throws {
+        let texts = try texts(in: LabsFolder(name: "labs", files: ["shop/orders.md": Array(Self.text(head: key).utf8)]))
+        #expect(try sessionAfterDeleting(in: texts).points == 0)
+        #expect(try texts.edition?.logic == self.texts(in: pack(isLegacy: false).folder).edition?.logic)
+    }
+
+    @Test func anInstalledPackKeepsTheRulesOfItsFormat() throws {
+        let installed = InstalledPacks(dataFolder: try temporaryFolder())
+        for (isLegacy, points) in [(true, 5), (false, 0)] {
+            #expect(try !installed.install(pack(isLegacy: isLegacy)).isUnchanged)
+            #expect(try sessionAfterDeleting(in: texts(in: installed.folders()[0])).points == points)
+        }
+        #expect(try sessionAfterDeleting(in: texts(in: installed.replacedFolders()[0])).points == 5)
+    }
+
+    @Test("A lab for 0.13.0 keeps its edition, unless it gets another load script", arguments: [false, true])
+    func sameEdition(usesScript: Bool) throws {
+        let text = Self.text(head: "shardlab: 0.13.0", setup: usesScript ? #"files.read("shard_test.py")"# : "")
+        let logics = try [true, false].map { try texts(in: pack(text, isLegacy: $0).folder).edition?.logic }
+        #expect((logics[0] != logics[1]) == usesScript)
+    }
+
+    @Test func aSubmissionCannotClaimToBeLegacy() throws {
+        let texts = try texts(in: pack(isLegacy: true).folder)
+        #expect(try JSONLine.decode(LogicTexts.self, from: JSONLine.encode(texts)).isLegacy)
+        var rows = try Submission.text(of: sessionAfterDeleting(in: texts), edition: texts).split(separator: "\n")
+        var seal = try JSONLine.decode(Submission.Seal.self, from: String(rows.removeLast()))
+        let body = rows.map { $0 + "\n" }.joined().replacing(
+            #""enhancements":"#, with: #""legacy":true,"enhancements":"#)
+        seal.digest = SHA256Text.of(body)
+        let edited = try Submission(bytes: Array((body + JSONLine.encode(seal) + "\n").utf8))
+        #expect(edited.edition?.isLegacy == false)
+    }
+}
