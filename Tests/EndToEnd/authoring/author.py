@@ -10,7 +10,6 @@ from support.server import Server
 from support.visitor import Visitor
 
 LAB = "labs/shop/a.md"
-KEY = "shardlab: 0.9.0\n"
 
 
 def block(info: str, *lines: str) -> str:
@@ -22,7 +21,7 @@ SOLUTION = block("shell solution", "db.items.insertOne({ _id: 1 })")
 TASK = CHECK + SOLUTION
 
 
-def lab(step: str, keys: str = KEY, intro: str = "") -> str:
+def lab(step: str, keys: str = "", intro: str = "") -> str:
     return f"---\ntitle: Shop\n{keys}---\n\n{intro}## Fill it\n\n{step}"
 
 

@@ -1,60 +1,52 @@
-"""What `test` finds, and how the key `shardlab` decides between an error and a warning."""
+"""What `test` finds."""
 
 import re
 
 import pytest
 
-from .author import CHECK, KEY, LAB, SOLUTION, TASK, block, lab
+from .author import CHECK, LAB, SOLUTION, TASK, block, lab
 
-any_release = pytest.mark.parametrize("keys", [KEY, ""], ids=["key", "no key"])
-new_finding = pytest.mark.parametrize(("keys", "status"), [(KEY, 1), ("shardlab: 0.8.0\n", 0), ("", 0)])
-finding_since_0_10 = pytest.mark.parametrize(("keys", "status"), [("shardlab: 0.10.0\n", 1), (KEY, 0), ("", 0)])
 TYPO = "db.items.aggregate([{ $grup: { _id: 1 } }])"
 PRICES = block("shell setup", 'db.prices.insertMany([{ _id: 1, eur: NumberDecimal("2.5") }, { _id: 2, eur: 4 }])')
 QUERY = PRICES + block("shell", "db.prices.find()")
 
 
-@new_finding
-def test_a_shown_command_fails(author, keys, status):
-    author.save(lab(block("shell", "db.items.find()", TYPO) + TASK, keys))
+def test_a_shown_command_fails(author):
+    author.save(lab(block("shell", "db.items.find()", TYPO) + TASK))
     line = author.read().splitlines().index(TYPO) + 1
-    assert f"{LAB}:{line}: Fill it: shown command" in author.run("test", LAB, status=status)
+    assert f"{LAB}:{line}: Fill it: shown command" in author.run("test", LAB, status=1)
 
 
 def test_a_shown_command_may_fail_on_purpose_or_need_the_task_above(author):
-    author.save(lab(block("shell", TYPO + " // mutant ok: it fails") + TASK + block("shell", "db.items.findOne()._id")))
+    author.save(lab(block("shell", TYPO + " // fails: grup") + TASK + block("shell", "db.items.findOne()._id")))
     assert "shown command" not in author.run("test", LAB)
 
 
-@any_release
-def test_warns_if_no_command_runs(author, keys):
-    author.save(lab(block("step", "points: 0") + block("javascript", TYPO), keys))
+def test_warns_if_no_command_runs(author):
+    author.save(lab(block("step", "points: 0") + block("javascript", TYPO)))
     assert "No command of this lab runs" in author.run("test", LAB)
 
 
-@new_finding
-def test_variables_make_two_options_equal(author, keys, status):
+def test_variables_make_two_options_equal(author):
     quiz = block("quiz", "ask: How many?", 'options: [{ text: "${n}", right: true }, { text: "3", why: Count again. }]')
-    author.save(lab(quiz, keys + "variables: { n: { int: [2, 5] } }\n"))
-    assert 'both read "3"' in author.run("test", LAB, status=status)
+    author.save(lab(quiz, "variables: { n: { int: [2, 5] } }\n"))
+    assert 'both read "3"' in author.run("test", LAB, status=1)
 
 
-@finding_since_0_10
-def test_two_options_differ_only_in_their_markup(author, keys, status):
+def test_two_options_differ_only_in_their_markup(author):
     quiz = block("quiz", "ask: How many?", 'options: [{ text: "${n}", right: true }, { text: "`3`", why: Count again. }]')
-    author.save(lab(quiz, keys + "variables: { n: { int: [2, 5] } }\n"))
-    assert "both read" in author.run("test", LAB, status=status)
+    author.save(lab(quiz, "variables: { n: { int: [2, 5] } }\n"))
+    assert "both read" in author.run("test", LAB, status=1)
 
 
 def form(run: str, control: str = "slider: { min: 1, max: 5 }") -> str:
     return block("controls", "start: now", f"settings: [{{ name: n, label: Item, {control} }}]", f"run: '{run}'")
 
 
-@finding_since_0_10
-def test_a_form_cannot_work(author, keys, status):
-    author.save(lab(form("db.items.insertOne(${n})") + TASK, keys))
+def test_a_form_cannot_work(author):
+    author.save(lab(form("db.items.insertOne(${n})") + TASK))
     line = author.read().splitlines().index("```controls") + 1
-    assert f"{LAB}:{line}:" in author.run("test", LAB, "--strict", status=status)
+    assert f"{LAB}:{line}:" in author.run("test", LAB, "--strict", status=1)
 
 
 @pytest.mark.parametrize(
@@ -66,22 +58,20 @@ def test_a_form_cannot_work(author, keys, status):
     ],
 )
 def test_a_form_that_can_work_is_not_reported(author, step):
-    author.save(lab(step, "shardlab: 0.10.0\n"))
+    author.save(lab(step))
     line = author.read().splitlines().index("```controls") + 1
     assert f"{LAB}:{line}:" not in author.run("test", LAB, "--strict")
 
 
-@any_release
-def test_outputs_are_compared_as_data_or_as_text(author, keys):
+def test_outputs_are_compared_as_data_or_as_text(author):
     outputs = ['{ "eur" : 2.5, "_id" : 1 }\n{ "_id" : 2,\n "eur" : 4.0 }', "[{eur: ..., _id: 1}, {_id: 2, eur: 4}]", "...4..."]
     shown = "".join(block("shell", "db.prices.find()") + block("output", output) for output in outputs)
-    author.save(lab(PRICES + shown + TASK, keys))
+    author.save(lab(PRICES + shown + TASK))
     author.run("test", LAB)
 
 
-@any_release
-def test_a_wrong_output_gets_a_diff(author, keys):
-    author.save(lab(QUERY + block("output", "[{ _id: 1, eur: 2.5 }, { _id: 2, eur: 5 }]") + TASK, keys))
+def test_a_wrong_output_gets_a_diff(author):
+    author.save(lab(QUERY + block("output", "[{ _id: 1, eur: 2.5 }, { _id: 2, eur: 5 }]") + TASK))
     diff = re.findall(r"(?m)^ *([-+] .*)", author.run("test", LAB, status=1))
     assert diff == ["- { _id: 2, eur: 5 }", "+ { _id: 2, eur: 4 }"]
 
@@ -99,31 +89,26 @@ def test_update_changes_only_the_outputs_that_differ(author, start, newline):
         assert author.read() == text(["42"], ["a", "b"], ["It has ... items"], ['{"a":1}'])
 
 
-@any_release
-def test_mutants_spare_shown_commands(author, keys):
+def test_mutants_spare_shown_commands(author):
     shown = "db.shown.insertOne({})"
     solution = block("shell solution", shown, "db.needless.insertOne({})", "db.items.insertOne({})")
-    author.save(lab(block("shell", shown) + CHECK + solution, keys))
+    author.save(lab(block("shell", shown) + CHECK + solution))
     assert re.findall(r'mutant "db\.(\w+)', author.run("test", LAB, "--mutants", status=1)) == ["needless"]
 
 
-@any_release
 @pytest.mark.parametrize("separator", ["\n", " && "])
-def test_advice_lists_conditions_that_no_wrong_answer_or_shortcut_tests(author, keys, separator):
+def test_advice_lists_conditions_that_no_wrong_answer_or_shortcut_tests(author, separator):
     conditions = ["db.prices.countDocuments({ eur: 4 }) == 0", "db.prices.countDocuments() == 2", "sh.getBalancerState()"]
     solution = block("shell solution", "db.prices.updateOne({ _id: 2 }, { $set: { eur: 3 } })")
-    author.save(lab(PRICES + block('check "Cheaper"', separator.join(conditions)) + solution, keys))
+    author.save(lab(PRICES + block('check "Cheaper"', separator.join(conditions)) + solution))
     report = author.run("test", LAB, "--strict", "--advice")
     assert [condition for condition in conditions if condition in report] == conditions[2:]
 
 
-@pytest.mark.parametrize(
-    ("keys", "status"), [("", 0), (KEY, 1), ("author: Ann\n", 1), ("author: Ann\nshardlab: 0.3.0\n", 0)])
-def test_the_key_replaces_the_guess_of_a_labs_age(author, keys, status):
+@pytest.mark.parametrize("keys", ["", "shardlab: 0.3.0\n"])
+def test_a_finding_is_an_error_whatever_the_key(author, keys):
     author.save(lab(block("chart", "title: Latency", "series: traffic_p95") + TASK, keys))
-    report = author.run("test", LAB, status=status)
-    assert "picture" in report
-    assert ("`shardlab: 0.3.0`" in report) == (keys == "author: Ann\n")
+    assert "picture" in author.run("test", LAB, status=1)
 
 
 def test_the_key_must_be_a_version(author):
@@ -137,25 +122,22 @@ def test_the_template_has_the_key_and_pack_notices_its_placeholders(author):
     assert "placeholder" in author.run("pack", "shop/a")
 
 
-@any_release
-def test_given_code_from_a_file_before_the_first_step(author, keys):
+def test_given_code_from_a_file_before_the_first_step(author):
     author.save("const add = () => db.items.insertOne({})\n", "labs/shop/add.js")
-    author.save(lab(CHECK + block("shell solution", "add()"), keys, intro=block("shell given file=add.js")))
+    author.save(lab(CHECK + block("shell solution", "add()"), intro=block("shell given file=add.js")))
     assert author.run("lint") == ""
     author.run("test", LAB)
 
 
-@any_release
 @pytest.mark.parametrize(
     ("condition", "remedy"),
     [("db.other.countDocuments() == 0", "check constraint"), ("rs.conf().version > 1", "connect(")])
-def test_a_failed_check_names_the_remedy(author, keys, condition, remedy):
-    author.save(lab(block('check "Second"', condition) + TASK, keys))
+def test_a_failed_check_names_the_remedy(author, condition, remedy):
+    author.save(lab(block('check "Second"', condition) + TASK))
     assert remedy in author.run("test", LAB, status=1)
 
 
-@any_release
-def test_says_matches_a_no_break_space(author, keys):
+def test_says_matches_a_no_break_space(author):
     check = block('check "One item"', "db.items.countDocuments() == 1", '//> It takes {{= "5\\u00a0ms"}}.')
-    author.save(lab(check + SOLUTION + block('shell wrong "only read" says="5 ms"', "db.items.find()"), keys))
+    author.save(lab(check + SOLUTION + block('shell wrong "only read" says="5 ms"', "db.items.find()")))
     author.run("test", LAB)

@@ -5,9 +5,9 @@ import re
 
 import pytest
 
-from .author import KEY, LAB, TASK, Author, block, lab
+from .author import LAB, TASK, Author, block, lab
 
-VARIABLES = KEY + "variables: { who: { pick: [north, south, west] } }\n"
+VARIABLES = "variables: { who: { pick: [north, south, west] } }\n"
 SEVENTY_LINES = 'for (let i = 1; i <= 70; i++) print(i == 35 ? "total: 4" : "row " + i)'
 PARAGRAPHS = [
     "One line,\nand another.\n\n",

@@ -231,11 +231,10 @@ def test_lint_warns_of_a_show_block_without_a_name(program):
     assert "it has no title" in result.stdout + result.stderr
 
 
-@pytest.mark.parametrize("release", ["0.9.0", "0.10.0"])
-def test_a_new_lab_loses_only_its_marked_sentences_in_a_terminal(program, release):
-    text = play(program, LAB.replace("0.10.0", release))
+def test_a_lab_loses_only_its_marked_sentences_in_a_terminal(program):
+    text = play(program, LAB)
     assert "The rush is served" in text and "Watch its queue" not in text
-    assert ("Resize the shop. See that db copes." in text) == (release == "0.10.0")
+    assert "Resize the shop. See that db copes." in text
 
 
 def test_a_run_is_readable_in_a_low_window(checked, screenshot):

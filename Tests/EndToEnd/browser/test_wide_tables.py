@@ -8,7 +8,7 @@ from .samples import serve, write_lab
 
 LAB = """---
 title: Tiers
-sandbox: { shards: 1, replicas: 3, tier: M20, region: EU_WEST_2, filesystemCache: true }
+sandbox: { shards: 1, replicas: 3, tier: M20, region: EU_WEST_2 }
 ---
 
 ## Compare the tiers {.reading}

@@ -46,10 +46,10 @@ SAMPLES = [
     ("lab", LAB + "kind: puzzle\ncases: [{ id: a, title: A }, { id: b, title: B }]\n"),
     ("lab", LAB.replace("{ shards: 2 }", "{ hosts: [cfg-1] }")),
     ("lab", LAB.replace("{ shards: 2 }", "{ hosts: [a], compose: compose.yaml, files: [items.csv], localhost: [laptop] }")),
-    ("lab", LAB.replace("{ shards: 2 }", "{ settle: 15s, realisticOplog: true, realisticProcesses: true, oplogDiffs: true }")),
-    ("lab", LAB.replace("{ shards: 2 }", "{ hosts: [a], realisticProcesses: true, fileOwners: true }")),
+    ("lab", LAB.replace("{ shards: 2 }", "{ settle: 15s, realisticOplog: false }")),
+    ("lab", LAB.replace("{ shards: 2 }", "{ hosts: [a], fileOwners: true }")),
     ("lab", LAB.replace("{ shards: 2 }", "{ shards: 2, prometheus: true }")),
-    ("lab", LAB.replace("{ shards: 2 }", "{ shards: 2, filesystemCache: true, keepFileSizes: true, loadTest: 2 }")),
+    ("lab", LAB.replace("{ shards: 2 }", "{ shards: 2, filesystemCache: false }")),
     ("lab", LAB.replace("{ shards: 2 }", "{ shards: 2, indexBuildRate: 20 }")),
     (
         "course",

@@ -24,13 +24,13 @@ def variant(code: str) -> str:
     return block('exercise variant "with other orders"', code)
 
 
-def lab_text(blocks: str, release: str = "0.10.0") -> str:
-    front = f"---\ntitle: Orders\nshardlab: {release}\nsandbox: {{ shards: 2 }}\n---\n\n"
+def lab_text(blocks: str) -> str:
+    front = "---\ntitle: Orders\nsandbox: { shards: 2 }\n---\n\n"
     return f"{front}{block('shell setup', ORDERS)}## Tasks\n\nSolve them.\n\n{blocks}"
 
 
-def write(program, blocks: str, release: str = "0.10.0") -> None:
-    (program.folder / f"labs/{LAB_ID}.md").write_text(lab_text(blocks, release))
+def write(program, blocks: str) -> None:
+    (program.folder / f"labs/{LAB_ID}.md").write_text(lab_text(blocks))
 
 
 def play(program, *lines: str) -> list[dict]:

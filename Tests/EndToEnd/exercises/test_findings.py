@@ -11,8 +11,8 @@ LARGE = "db.orders.find({ total: { $gt: 10 } })"
 NAMES = "db.orders.find({}, { name: 1 })"
 
 
-def check(program, blocks, release="0.10.0"):
-    write(program, blocks, release)
+def check(program, blocks):
+    write(program, blocks)
     done = program.run("test", LAB_ID, "--strict")
     return done.returncode, " ".join((done.stdout + done.stderr).split())
 
@@ -66,23 +66,13 @@ def test_findings(program, blocks, status, words):
     assert found == status
 
 
-@pytest.mark.parametrize(("release", "status"), [("0.9.0", 0), ("0.10.0", 1)])
-def test_a_new_finding_does_not_fail_an_older_lab(program, release, status):
+def test_answers_that_delete_different_documents_disagree(program):
     blocks = exercise("db.orders.deleteOne({ _id: 3 })") + block("exercise answer", "db.orders.deleteOne({})")
-    found, text = check(program, blocks, release)
+    status, text = check(program, blocks)
     assert "disagrees" in text
-    assert found == status
+    assert status == 1
 
 
-@pytest.mark.parametrize(
-    ("blocks", "release", "words"),
-    [
-        (exercise("db.orders.updateOne({ _id: 1 }, { $inc: { total: 1 } }); db.orders.find({ _id: 1 })"), "0.9.0",
-         "write is not graded, only its last value. Set `shardlab: 0.10.0`"),
-        (exercise("db.orders.updateMany({}, { $inc: { total: 1 } })", "ignore=total"), "0.10.0",
-         "code that changes nothing has the same effect"),
-    ],
-    ids=["older lab", "ignored field"],
-)
-def test_an_ungraded_write_is_a_warning(program, blocks, release, words):
-    assert words in check(program, blocks, release)[1]
+def test_an_ungraded_write_is_a_warning(program):
+    blocks = exercise("db.orders.updateMany({}, { $inc: { total: 1 } })", "ignore=total")
+    assert "code that changes nothing has the same effect" in check(program, blocks)[1]

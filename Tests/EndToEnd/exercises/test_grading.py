@@ -155,10 +155,9 @@ def test_verdicts(program, case):
         assert record["right"] == (words == "Correct"), code
 
 
-@pytest.mark.parametrize(("release", "right"), [("0.9.0", True), ("0.10.0", False)])
-def test_an_older_lab_compares_only_the_final_read(program, release, right):
-    write(program, exercise(DELETE + "; db.orders.countDocuments()"), release)
-    assert play(program, ":code db.orders.deleteOne({}); db.orders.countDocuments()")[0]["right"] == right
+def test_a_write_before_the_final_read_is_graded(program):
+    write(program, exercise(DELETE + "; db.orders.countDocuments()"))
+    assert not play(program, ":code db.orders.deleteOne({}); db.orders.countDocuments()")[0]["right"]
 
 
 def test_only_a_kept_change_reaches_later_exercises(program):

@@ -11,7 +11,7 @@ CREATE_USER = 'db.createUser({ user: "root", pwd: "secret", roles: ["root"] })'
 
 @pytest.fixture
 def shell(program):
-    with HostShell.in_lab(program, hosts=["a", "b", "c"], realisticProcesses=True) as shell:
+    with HostShell.in_lab(program, hosts=["a", "b", "c"]) as shell:
         shell.output("for h in a b c; do ssh $h mkdir -p /data/db; done")
         yield shell
 

@@ -42,7 +42,7 @@ def test_seeded_scripts_print_and_exit_as_in_bash(program, rng, tmp_path):
     scripts = {f"s{n}.sh": "\n".join(line(rng) for _ in range(rng.randint(2, 7))) + "\n" for n in range(60)}
     write_files(program.folder, scripts)
     write_files(tmp_path / "real", scripts)
-    with HostShell.in_lab(program, hosts=["localhost"], files=list(scripts), realisticProcesses=True) as shell:
+    with HostShell.in_lab(program, hosts=["localhost"], files=list(scripts)) as shell:
         for name, text in scripts.items():
             real = subprocess.run(
                 [require("bash"), name, "x", "y z"], cwd=tmp_path / "real", env={"PATH": "/usr/bin:/bin"},
@@ -55,7 +55,7 @@ def test_seeded_scripts_print_and_exit_as_in_bash(program, rng, tmp_path):
 
 @pytest.fixture
 def shell(program):
-    with HostShell.in_lab(program, hosts=["a"], realisticProcesses=True) as shell:
+    with HostShell.in_lab(program, hosts=["a"]) as shell:
         yield shell
 
 

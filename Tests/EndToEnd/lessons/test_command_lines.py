@@ -193,7 +193,7 @@ def test_a_member_copies_its_data_again_after_its_directory_is_moved_aside(shell
 
 
 def test_the_documents_of_a_load_fill_a_realistic_oplog(program):
-    with HostShell.in_lab(program, shards=1, realisticOplog=True) as shell:
+    with HostShell.in_lab(program, shards=1) as shell:
         shell.output('load.start({ namespace: "shop.orders", batch: 100, documentBytes: 4000, thinkTime: "1s" })')
         shell.output('wait("1m")')
         written = shell.value('db.getSiblingDB("shop").orders.countDocuments()') * 4000 / 2**20

@@ -141,15 +141,6 @@ def test_instructions_can_create_a_mounted_key_file_after_the_shell_has_opened(p
         assert "Up" in shell.output("docker ps")
 
 
-def test_a_lab_without_realistic_processes_creates_its_user_itself(program):
-    service = MEMBER | {"environment": ROOT, "healthcheck": {"test": f'mongosh --eval "{INITIATE}" || exit 1'}}
-    write_files(program.folder, {"compose.yaml": json.dumps({"services": {"db": service}})})
-    with HostShell.in_lab(program, compose="compose.yaml", settle="15s") as shell:
-        shell.output("docker compose up -d")
-        evaluate(shell, INITIATE)
-        evaluate(shell, "db.createUser({ user: 'root', pwd: 'x', roles: ['root'] })", "admin")
-
-
 @pytest.mark.parametrize(("mount", "count"), [("./kept:/data", "0"), ("C:/mongo/data:/data/db", "1")])
 def test_only_a_mount_at_the_data_directory_keeps_data(program, mount, count):
     with project(program, {"db": {"image": "mongo", "container_name": "db", "volumes": [mount]}}) as shell:

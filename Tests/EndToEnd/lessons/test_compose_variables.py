@@ -150,19 +150,16 @@ def test_a_conversion_keeps_the_projects_name_and_names_the_files_that_it_leaves
     assert "COMPOSE_FILE is left out" in report
 
 
-@pytest.mark.parametrize(("version", "value"), [("0.11.0", "pa\\"), ("0.12.0", "last")])
-def test_a_released_lab_keeps_its_values_and_lint_warns(program, version, value):
+@pytest.mark.parametrize(("pack_format", "value"), [(1, "pa\\"), (2, "last")])
+def test_a_legacy_pack_keeps_its_values(program, pack_format, value):
     db = {"image": "mongo", "env_file": ["a.env", "b.env"]}
-    sandbox = "{ compose: compose.yaml, realisticProcesses: true }"
-    write_files(program.folder / "labs/shop", {
-        "a.md": f"---\ntitle: A\nshardlab: {version}\nsandbox: {sandbox}\n---\n\n## Read {{.reading}}\n\nSee `$WORD`.\n",
-        "compose.yaml": json.dumps({"services": {"db": db, "app": APP}}),
-        "a.env": 'WORD="pa\\"ss"\nAPI_KEY=private\n', "b.env": "WORD=last\n"})
-    result = program.run("lint")
-    findings = " ".join((result.stdout + result.stderr).split())
-    assert result.returncode == 0
-    assert "`a.env` has variables that no simulated service reads: API_KEY" in findings
-    assert ("reads the variables of `compose.yaml` differently" in findings) == (version == "0.11.0")
-    with HostShell(program, "run", "labs/shop/a.md", "--learner", "Ada") as shell:
+    lab = "---\ntitle: A\nshardlab: 0.11.0\nsandbox: { compose: compose.yaml }\n---\n\n## Read {.reading}\n\nSee `$WORD`.\n"
+    with zipfile.ZipFile(program.folder / "shop.labs", "w") as pack:
+        pack.writestr("shardlab-pack.json", json.dumps({"format": pack_format, "name": "shop"}))
+        pack.writestr("labs/shop/a.md", lab)
+        pack.writestr("labs/shop/compose.yaml", json.dumps({"services": {"db": db, "app": APP}}))
+        pack.writestr("labs/shop/a.env", 'WORD="pa\\"ss"\nAPI_KEY=private\n')
+        pack.writestr("labs/shop/b.env", "WORD=last\n")
+    with HostShell(program, "run", "shop/a", "--labs", "shop.labs", "--learner", "Ada") as shell:
         shell.output("docker compose up -d")
         assert json.loads(shell.output(SHOW)) == {"HOSTNAME": "shop-db-1", "WORD": value}

@@ -24,7 +24,7 @@ FILES = [
 
 @pytest.fixture
 def shell(program):
-    with HostShell.in_lab(program, hosts=["localhost"], realisticProcesses=True) as shell:
+    with HostShell.in_lab(program, hosts=["localhost"]) as shell:
         shell.output("mkdir -p /data/db")
         yield shell
 

@@ -1,4 +1,4 @@
-"""Stopping and starting servers with `realisticProcesses`. The expected times were measured on MongoDB 8.0."""
+"""Stopping and starting servers. The expected times were measured on MongoDB 8.0."""
 
 import re
 
@@ -66,7 +66,7 @@ ROUTINES = {
 
 @pytest.fixture
 def shell(program):
-    with HostShell.in_lab(program, hosts=["a", "b", "c", "app"], realisticProcesses=True, realisticOplog=True) as shell:
+    with HostShell.in_lab(program, hosts=["a", "b", "c", "app"]) as shell:
         yield shell
 
 
@@ -181,7 +181,7 @@ def test_a_limit_of_the_sandbox_is_not_an_exit_of_mongod(shell):
 
 def test_settle_says_when_its_wait_saved_a_start(program):
     start = "mongod --replSet r --fork --logpath log"
-    with HostShell.in_lab(program, hosts=["a"], realisticProcesses=True, settle="15s") as shell:
+    with HostShell.in_lab(program, hosts=["a"], settle="15s") as shell:
         shell.output(f"mkdir /data/db; {start}")
         assert "only because" in shell.output(f"pkill mongod; {start}")
         for stop in ("mongod --shutdown", "pkill mongod; sleep 5", "mongosh admin --eval 'db.shutdownServer()'"):
@@ -212,7 +212,7 @@ def test_a_write_reaches_the_secondaries_before_mongosh_has_started(shop):
     ("chown --reference=/data/old /data/db && chmod --reference=/data/old /data/db", True),
 ])
 def test_the_service_needs_to_own_its_data_directory(program, repair, starts):
-    with HostShell.in_lab(program, hosts=["a"], realisticProcesses=True, fileOwners=True) as shell:
+    with HostShell.in_lab(program, hosts=["a"], fileOwners=True) as shell:
         shell.output('servers.write("a", "/etc/mongod.conf", "storage:\\n  dbPath: /data/db\\n")')
         shell.output("ssh a 'mkdir /data/db && chown mongodb /data/db && mv -T /data/db /data/old && mkdir /data/db'")
         shell.output(f"ssh a '{repair}'; ssh a systemctl start mongod; sleep 5")

@@ -6,7 +6,7 @@ import re
 import pytest
 import yaml
 
-from .prometheus import EPOCH, LAB, dump, label_text, play, promtool, promtool_test, read_series
+from .prometheus import EPOCH, dump, label_text, play, promtool, promtool_test, read_series
 
 RULE_FILE = """\
 groups:
@@ -131,25 +131,6 @@ def test_an_annotation_is_valid_exactly_if_promtool_says_so(program, rng, sample
     assert len(texts) / 10 < sum(is_valid) < len(texts) * 9 / 10
     replies = zip(templates, check_files(program, texts), is_valid, strict=True)
     assert [(template, reply) for template, reply, valid in replies if ("error" not in reply) != valid] == []
-
-
-@pytest.mark.parametrize("key", ["", "shardlab: 0.11.0\n"])
-def test_an_older_lab_loads_a_label_unexpanded_with_a_warning(program, key):
-    (program.folder / "lab.md").write_text(LAB.replace("shardlab: 0.12.0\n", key))
-
-    def labels(template):
-        rule = {"alert": "A", "expr": "vector(1)", "labels": {"team": template}}
-        text = json.dumps({"groups": [{"name": "all", "rules": [rule]}]})
-        lines = [
-            'traffic.service("web", { time: "1ms" }); wait("3m")', f'files.write("r.yml", {json.dumps(text)})',
-            'prometheus.testRules("r.yml").alerts[0].labels']
-        result = program.run("run", "lab.md", "--seed", 1, "--script", "-", input="\n".join(lines) + "\n")
-        return " ".join((result.stdout + result.stderr).split())
-
-    valid = labels("{{ $labels.job | toUpper }}")
-    assert "Warning: r.yml:1: The label team is not expanded" in valid
-    assert "team: '{{ $labels.job | toUpper }}'" in valid
-    assert "The function upper is not defined" in labels("{{ $labels.job | upper }}")
 
 
 def test_a_question_mark_is_valid_outside_of_braces_and_in_quotes(program):

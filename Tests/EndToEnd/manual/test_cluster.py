@@ -6,7 +6,7 @@ from support.paths import ROOT
 
 EMPTY_HOSTS = """---
 title: Empty hosts
-sandbox: { hosts: [db-1, db-2, db-3], realisticProcesses: true, settle: 15s }
+sandbox: { hosts: [db-1, db-2, db-3], settle: 15s }
 ---
 
 ## Build {.reading}

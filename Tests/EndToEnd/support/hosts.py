@@ -39,7 +39,7 @@ class HostShell:
 
     @classmethod
     def in_lab(cls, program: Program, **sandbox: object) -> Self:
-        lab = f"---\ntitle: Hosts\nshardlab: 0.10.0\nsandbox: {json.dumps(sandbox)}\n---\n\n## Build\n\nBegin.\n"
+        lab = f"---\ntitle: Hosts\nsandbox: {json.dumps(sandbox)}\n---\n\n## Build\n\nBegin.\n"
         write_files(program.folder, {"hosts.md": lab})
         return cls(program, "run", "hosts.md", "--learner", "typist")
 

@@ -25,7 +25,7 @@ def shared_cluster():
 def machine(request, program):
     """The run on the real machine shows that a test expects what the real programs do."""
     if request.param == "sandbox":
-        with HostShell.in_lab(program, hosts=["localhost"], realisticOplog=True, realisticProcesses=True) as shell:
+        with HostShell.in_lab(program, hosts=["localhost"]) as shell:
             yield SimulatedMachine(shell)
     else:
         with contextlib.closing(RealMachine(program.folder)) as machine:

@@ -1,4 +1,4 @@
-"""With `oplogDiffs`, an update's oplog entry and its replay are those of MongoDB."""
+"""An update's oplog entry and its replay are those of MongoDB."""
 
 import contextlib
 import json
@@ -80,7 +80,7 @@ def play(machine, port):
 
 def test_updates_are_logged_and_replayed_as_on_the_server(program):
     [port] = free_ports(1)
-    with HostShell.in_lab(program, hosts=["localhost"], realisticProcesses=True, oplogDiffs=True) as shell:
+    with HostShell.in_lab(program, hosts=["localhost"]) as shell:
         ours = play(SimulatedMachine(shell), port)
     with contextlib.closing(RealMachine(program.folder)) as machine:
         real = play(machine, port)

@@ -28,7 +28,7 @@ REPORTS = [
 ]
 LAB = """---
 title: Files
-sandbox: { shards: 1, keepFileSizes: true }
+sandbox: { shards: 1 }
 ---
 
 ## Delete and compact
