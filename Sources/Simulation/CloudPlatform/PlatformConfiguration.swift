@@ -25,11 +25,10 @@ package struct PlatformConfiguration: Sendable, Hashable {
 package struct ModelOptions: Sendable, Hashable {
     /// Whether the operating system caches data that does not fit in the storage engine's cache.
     package var hasFilesystemCache = true
-    package var keepsFileSizes = true
     package var hasRealisticOplog: Bool = true
+    /// False only in legacy editions.
     package var hasOplogDiffs: Bool = true
     package var hasFileOwners: Bool = false
-    package var hasRealisticProcesses: Bool = true
     package var hasPrometheus: Bool = false
     /// The version of shard_test.py. Only legacy editions have version 1.
     package var loadTestVersion = 2

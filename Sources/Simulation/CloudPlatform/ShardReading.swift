@@ -33,19 +33,13 @@ struct ShardReading {
         let copied = cluster.reshardingBytes(on: shard)
         let isBuildingIndex = cluster.isBuildingIndex(on: shard)
         hasMaintenance = copied != nil || isBuildingIndex
-        let keepsFileSizes = cluster.topology.keepsFileSizes
         let acting = cluster.shards[shard.slot].acting
         hasFullDiskFault = cluster.network.hasFullDisk(.member(.shard(shard), member ?? acting))
         var overhead = copied ?? 0
-        if keepsFileSizes {
-            stored.forEachValue { overhead += $0.totalIndexBytes + $0.freeBytes(on: member ?? acting) }
-        }
-        fileBytes = bytes + (keepsFileSizes ? overhead : documents * Self.indexBytes)
+        stored.forEachValue { overhead += $0.totalIndexBytes + $0.freeBytes(on: member ?? acting) }
+        fileBytes = bytes + overhead
         chunks = Int64(cluster.catalog.collections.chunkCount(on: shard))
     }
-
-    /// Disk space for one document's index entries: `_id` and the shard key.
-    private static let indexBytes: Int64 = 36
 
     /// Data, indexes and the server's own files, in GB.
     var diskUsedGB: Double { Self.baseGB + Double(fileBytes) / Volume.bytesPerGB }

@@ -87,10 +87,8 @@ package struct Sandbox: Sendable {
                 tier: tier.name, region: region.atlasName, memberRegions: configuration.regions ?? [],
                 shardRegions: configuration.shardRegions, sharded: sharded,
                 authorization: configuration.authorization, hosts: configuration.hosts,
-                keepsFileSizes: configuration.models.keepsFileSizes,
                 hasRealisticOplog: configuration.models.hasRealisticOplog,
                 hasOplogDiffs: configuration.models.hasOplogDiffs,
-                hasRealisticProcesses: configuration.models.hasRealisticProcesses,
                 hasFileOwners: configuration.models.hasFileOwners),
             generator: generator.split(), at: start)
         cluster.indexBuildRate = configuration.indexBuildRate

@@ -110,7 +110,6 @@ package struct Cluster: Sendable {
         self.topology = topology
         self.generator = generator
         servers = ServerRegistry(hosts: topology.hosts)
-        servers.hasRealisticProcesses = topology.hasRealisticProcesses
         now = start
         clock = LogicalClock(maker: self.generator.next())
         let first = OpTime(timestamp: clock.tick(at: start), term: 1)

@@ -22,14 +22,10 @@ package struct Topology: Sendable, Hashable {
     package var authorization: Bool
     /// Hosts on which the learner starts the processes; empty for a cluster that is already running.
     package var hosts: [String]
-    /// Whether a collection's file keeps its largest size. Otherwise it is always as large as its data.
-    package var keepsFileSizes: Bool
     /// Whether the documents of loads fill the oplog, only its size limits it, and idle primaries write no-ops.
     package let hasRealisticOplog: Bool
     /// Whether the oplog shows an update as a diff. It is stored as the new document in any case.
     package let hasOplogDiffs: Bool
-    /// Whether processes on hosts take time to stop and start, and use only their configured addresses.
-    package let hasRealisticProcesses: Bool
     /// Whether a new directory belongs to root, so that the service needs a `chown`.
     package let hasFileOwners: Bool
 
@@ -39,9 +35,8 @@ package struct Topology: Sendable, Hashable {
     package init(
         shards: [String], replicas: Int = 3, routers: Int = 1, configServers: Int = 3, tier: String = "M40",
         region: String = "EU_WEST_2", memberRegions: [String] = [], shardRegions: [String: String] = [:],
-        sharded: Bool = true, authorization: Bool = false, hosts: [String] = [], keepsFileSizes: Bool = false,
-        hasRealisticOplog: Bool = false, hasOplogDiffs: Bool = false, hasRealisticProcesses: Bool = false,
-        hasFileOwners: Bool = false
+        sharded: Bool = true, authorization: Bool = false, hosts: [String] = [],
+        hasRealisticOplog: Bool = false, hasOplogDiffs: Bool = false, hasFileOwners: Bool = false
     ) {
         self.shards = shards
         self.replicas = replicas
@@ -54,10 +49,8 @@ package struct Topology: Sendable, Hashable {
         self.sharded = sharded
         self.authorization = authorization
         self.hosts = hosts
-        self.keepsFileSizes = keepsFileSizes
         self.hasRealisticOplog = hasRealisticOplog
         self.hasOplogDiffs = hasOplogDiffs
-        self.hasRealisticProcesses = hasRealisticProcesses
         self.hasFileOwners = hasFileOwners
     }
 }

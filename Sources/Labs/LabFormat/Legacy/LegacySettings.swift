@@ -1,4 +1,3 @@
-import Foundation
 import Signatures
 
 /// The settings of a legacy edition: one that was stored, packed or bundled before 0.14.0, when `shardlab` selected
@@ -16,6 +15,10 @@ package struct LegacySettings: Sendable, Hashable {
 }
 
 extension Lab {
+    /// The obsolete keys that still apply. The samples of operations/restore in 0.10.0 and 0.11.0 need an oplog without
+    /// diffs, and those of scale-out/setup and scale-out/execute in 0.1.0 to 0.5.0 need version 1 of the script.
+    private static let legacySandboxKeys: Set<String> = ["loadTest", "oplogDiffs"]
+
     /// Replaces today's defaults with those of the release that the lab names.
     ///
     /// - Parameter rejected: The risks in the front matter's `rejects`.
@@ -28,18 +31,17 @@ extension Lab {
                 || steps.contains { $0.rejectedRisks.contains(.memberDown) },
             gradesAllWrites: isWritten(for: [0, 10, 0]), followsComposeSpecification: isWritten(for: [0, 12, 0]),
             hashedSandbox: hasSafeDefaults ? Self.addingRealisticSwitches(to: sandbox) : sandbox)
+        sandbox.removeAll { Self.obsoleteSandboxKeys.subtracting(Self.legacySandboxKeys).contains($0.key) }
         var defaults = usesLoadScript ? [SandboxParameter(default: "1", for: "loadTest")] : []
         if !hasSafeDefaults {
             if frontMatter.entry("scenario") == nil { fixesScenario = false }
             if frontMatter.entry("documents") == nil { fixesDocuments = false }
             rejectedRisks = rejected
-            defaults += ["filesystemCache", "realisticOplog", "keepFileSizes", "oplogDiffs", "realisticProcesses"].map {
+            defaults += ["filesystemCache", "realisticOplog", "oplogDiffs"].map {
                 SandboxParameter(default: "false", for: $0)
             }
         }
         let written = Set(sandbox.map(\.key))
         sandbox += defaults.filter { !written.contains($0.key) }
-        let dropped = ProcessInfo.processInfo.environment["DROP"] ?? ""  // EXPERIMENT
-        sandbox.removeAll { dropped.contains($0.key) }  // EXPERIMENT
     }
 }

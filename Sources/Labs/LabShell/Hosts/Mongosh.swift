@@ -37,18 +37,10 @@ extension Machine {
     }
 
     mutating func runMongosh(_ call: ProgramCall, _ context: HostContext) throws(Interruption) {
-        try noteHostTakenForDatabase(in: call, context)
-        try wait(Self.mongoshStartupTime, at: context.span)
-        try runStartedMongosh(call, context)
-    }
-
-    mutating func noteHostTakenForDatabase(in call: ProgramCall, _ context: HostContext) throws(Interruption) {
         if let name = call.address, !name.contains("."), !call.has("--host"), context.servers.host(named: name) != nil {
             try printNote("mongosh takes \(name) for a database. For the host, use --host \(name).")
         }
-    }
-
-    mutating func runStartedMongosh(_ call: ProgramCall, _ context: HostContext) throws(Interruption) {
+        try wait(Self.mongoshStartupTime, at: context.span)
         let before = savedClient(on: context.sandbox)
         state.client.terminal.mongosh = MongoshProcess(directory: context.directory, variables: context.variables)
         if call.readsCommands, context.isInteractive { return try stayConnected(call, context) }

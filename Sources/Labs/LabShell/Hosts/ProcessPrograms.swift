@@ -57,7 +57,6 @@ extension Machine {
         var failure = ShellError("", error.message)
         failure.exitStatus = error.code
         failure.details = "\(words[0]) exited with code \(error.code)."
-        guard context.servers.failsLikeRealHosts else { return failure }
         var start: FailedStart?
         try changeHosts(context, orFail: words[0]) {
             start = $0.recordFailedStart(error, words: words, on: context.host, in: context.directory.path)

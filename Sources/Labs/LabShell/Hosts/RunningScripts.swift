@@ -60,7 +60,6 @@ extension Machine {
             return true
         }
         if call.program != .exit, call.program != .sudo, !call.program.isDocker { try requireRunningShell(context) }
-        if context.servers.hasOldPrograms, try runOldProgram(call, context) { return true }
         switch call.program {
         case .mongod, .mongos: try runServer(call, context)
         case .ps: try listProcesses(call, context)

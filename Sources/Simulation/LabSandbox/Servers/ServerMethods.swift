@@ -47,11 +47,10 @@ extension Sandbox {
         return result
     }
 
-    /// Sends a signal. Without `realisticProcesses`, it also waits until the process has ended.
+    /// Sends a signal, and does not wait for the process to end.
     package mutating func stopServer(_ index: Int, signal: ProcessSignal, calledAs name: String? = nil) {
-        let handOver = cluster.signalServer(index, signal)
+        cluster.signalServer(index, signal)
         cluster.noteServerCall("stop \(name ?? cluster.servers.processes[index].name)")
-        if let handOver { _ = try? awaitReply(of: handOver, every: .max, from: .max) { _ in } }
     }
 
     package var shellSeat: ShellSeat {

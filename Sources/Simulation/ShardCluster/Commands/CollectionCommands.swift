@@ -130,7 +130,7 @@ extension Cluster {
             else { continue }
             documents += Int64(stored.count)
             bytes += stored.dataBytes
-            free += freeBytes(in: stored, on: self[id].acting)
+            free += stored.freeBytes(on: self[id].acting)
             orphans += own["numOrphanDocs"]?.int64 ?? 0
             indexBytes += stored.totalIndexBytes
             for spec in stored.indexes {
@@ -189,7 +189,7 @@ extension Cluster {
     func statistics(of name: Namespace, on shard: ShardID, _ request: CommandRequest, scale: Int64) -> BSONDocument? {
         guard let stored = self[shard].collections[name] else { return nil }
         let orphans = Int64(stored.count - ownedDocuments(of: name, on: shard))
-        let free = freeBytes(in: stored, on: reportingMember(of: shard, at: request.node))
+        let free = stored.freeBytes(on: reportingMember(of: shard, at: request.node))
         let storage = stored.dataBytes + free
         let sizes = stored.indexes.map { ($0.name, BSONValue.integer(stored.indexBytes($0.name) / scale)) }
         let figures: BSONDocument = [

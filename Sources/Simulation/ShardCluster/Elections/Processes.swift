@@ -17,7 +17,7 @@ extension Cluster {
     mutating func restart(_ member: Int, in set: SetRef) {
         disturb(set)
         membershipChanges += 1
-        let hasFinishedStartup = !servers.startsAtOnce && process(of: member, in: set)?.readyAt == now
+        let hasFinishedStartup = process(of: member, in: set)?.readyAt == now
         schedule(.processUp(set, UInt8(member)), after: hasFinishedStartup ? 0 : ElectionTimes.processStart)
     }
 

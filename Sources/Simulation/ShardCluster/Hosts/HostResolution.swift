@@ -40,7 +40,7 @@ extension ServerRegistry {
 
     /// The first IPv4 address that a host's file gives for a name.
     private func hostsFileEntry(_ name: String, on origin: String) -> String? {
-        guard keepsAddresses, let text = text(at: HostPath(Self.hostsFile, on: origin)) else { return nil }
+        guard let text = text(at: HostPath(Self.hostsFile, on: origin)) else { return nil }
         let lines = text.lowercased().split(whereSeparator: \.isNewline)
         let entries = lines.map { line in line.prefix { $0 != "#" }.split(whereSeparator: \.isWhitespace) }
         let wanted = Substring(name.lowercased())
@@ -105,7 +105,7 @@ extension ServerRegistry {
 
     /// - Throws: the error of a process whose `bindIp` names another host.
     func requireOwnInterfaces(_ line: ServerCommandLine, on origin: String) throws(CommandError) {
-        guard keepsAddresses, !line.bindsAll else { return }
+        guard !line.bindsAll else { return }
         for name in line.binds where name.contains(where: \.isLetter) || hosts.contains(name) {
             guard let other = host(named: resolved(name, on: origin)), other != origin else { continue }
             throw .serverFailed(

@@ -42,8 +42,7 @@ extension Cluster {
         if let shard = shards.last(where: { isNamed($0.replicaSet) }) { return .primary(shard.id) }
         if isNamed(configServers) { return .config }
         // A connection outlasts a change of the member's name.
-        guard servers.keepsAddresses,
-            case .member(let set, _)? = serverNode(named: String(text.drop { $0 != "/" }.dropFirst())),
+        guard case .member(let set, _)? = serverNode(named: String(text.drop { $0 != "/" }.dropFirst())),
             text.hasPrefix(self[set].name + "/")
         else { return nil }
         if case .shard(let shard) = set { return .primary(shard) }

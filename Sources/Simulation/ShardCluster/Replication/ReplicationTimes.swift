@@ -9,9 +9,9 @@ enum ReplicationTimes {
     static let batch: Micros = 1_000
     /// Applying an entry, with its indexes.
     static let entry: Micros = 10
-    /// With `limitsApplyRate`, a member also needs time for the bytes of its entries: it applies 25 MB per second.
+    /// A member also needs time for the bytes of its entries: it applies 25 MB per second.
     static let appliedBytesPerMicrosecond: Int64 = 25
-    /// The size at which a batch then ends, so that a member that catches up reports its progress every second.
+    /// The size at which a batch ends, so that a member that catches up reports its progress every second.
     static let batchBytes: Int64 = 25_000_000
     /// storage.journal.commitIntervalMs.
     static let journal: Micros = .milliseconds(100)

@@ -104,7 +104,7 @@ extension Cluster {
                 oplog.floor = other.applied.timestamp
                 shards[shard.slot].replicaSet.setOplog(oplog, of: member)
             }
-            for name in self[shard].collections.names where topology.keepsFileSizes {
+            for name in self[shard].collections.names {
                 shards[shard.slot].collections[name]?.files.rewrite(on: member)
             }
         } else if !hasNotDiverged(member, from: source, on: shard) {

@@ -6,13 +6,12 @@ extension Cluster {
     /// addShard of a manually started replica set, with the checks of the config servers' primary.
     mutating func addStartedSet(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
         let arguments = try addShardArguments(request)
-        var seeds = try ShardSeeds(arguments.subject(), named: arguments.string("name"))
+        let seeds = try ShardSeeds(arguments.subject(), named: arguments.string("name"))
         // If the router finds its config servers on localhost, so does the cluster find its shards.
-        if let router = server(at: request.node).map({ servers.processes[$0] }),
-            router.line.configHosts.allSatisfy(HostNames.isLocal)
+        let router = server(at: request.node).map { servers.processes[$0] }
+        if router?.line.configHosts.allSatisfy(HostNames.isLocal) != true,
+            let local = seeds.hosts.first(where: HostNames.isLocal)
         {
-            if !servers.keepsAddresses { seeds.hosts = seeds.hosts.map { servers.resolved($0, on: router.host) } }
-        } else if let local = seeds.hosts.first(where: HostNames.isLocal) {
             throw .invalidOptions(
                 "Can't use localhost as a shard since all shards need to communicate. Either use all shards and "
                     + "configdbs in localhost or all in actual IPs. host: \(local) isLocalHost:1")
@@ -72,7 +71,7 @@ extension Cluster {
     /// The process that the config servers find at a seed's address.
     private func process(atSeed host: String) -> ServerProcess? {
         let config = server(at: .config).map { servers.processes[$0].host }
-        return servers.process(at: host, from: servers.keepsAddresses ? config : nil)
+        return servers.process(at: host, from: config)
     }
 
     private func standaloneError(_ host: String) -> CommandError {

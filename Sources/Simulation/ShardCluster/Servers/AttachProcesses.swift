@@ -38,7 +38,6 @@ extension Cluster {
 
     /// Where a process looks for another running member of its set.
     private func peerAddress(of index: Int, in set: SetRef) -> String? {
-        guard servers.keepsAddresses else { return peerHostName(of: index, in: set) }
         let others = self[set].members.indices.filter { member in
             guard let other = place(.member(set, member)), other != index else { return false }
             return self[set, member].isConfigured && servers.processes[other].isListening
@@ -94,7 +93,6 @@ extension Cluster {
     /// Whether the running members reach a process at a member's address, and can authenticate with it.
     private func isAccepted(_ index: Int, as member: Int, in set: SetRef) -> Bool {
         let running = servers.members(of: set).filter { servers.processes[$0].isListening }
-        guard servers.keepsAddresses else { return isReachedByHostName(index, from: running) }
         let active = running.filter { other in
             guard case .member(_, let peer) = servers.processes[other].place else { return false }
             return self[set, peer].isConfigured && !self[set, peer].isDown

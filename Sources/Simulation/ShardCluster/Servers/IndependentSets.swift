@@ -51,7 +51,7 @@ extension Cluster {
     /// Makes a new shard the primary shard of the databases that its replica set already has.
     mutating func adoptDatabases(of shard: ShardID) {
         guard let own = independentCatalogs.removeValue(forKey: shard) else { return }
-        for (name, view) in own.views where servers.adoptsViews { catalog.views[name] = view }
+        for (name, view) in own.views { catalog.views[name] = view }
         for database in own.databases {
             catalog.insert(
                 DatabaseEntry(

@@ -56,8 +56,7 @@ extension Cluster {
     }
 
     private func isOwn(_ entry: ConfigurationDocument.Entry, of index: Int) -> Bool {
-        guard servers.keepsAddresses else { return hasHostName(index, in: entry) }
-        return leads(entry.address, from: index, to: index)
+        leads(entry.address, from: index, to: index)
     }
 
     /// Parses a first configuration, and reports every failed check as InvalidReplicaSetConfig.
@@ -96,7 +95,7 @@ extension Cluster {
 
     /// The first name in `bindIp` that other hosts can use, or else the first of all; for all interfaces, the host's name.
     private func defaultAddress(of own: ServerProcess) -> String {
-        guard servers.keepsAddresses, !own.line.bindsAll else { return hostAddress(of: own) }
+        guard !own.line.bindsAll else { return hostAddress(of: own) }
         let external = own.line.binds.filter { !servers.isLoopback($0, on: own.host) }
         let name = external.first { servers.host(named: servers.resolved($0, on: own.host)) == own.host }
         if name == nil, servers.listens(own, onLoopback: false) { return hostAddress(of: own) }

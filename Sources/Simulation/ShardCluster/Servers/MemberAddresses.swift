@@ -4,15 +4,10 @@ extension Cluster {
         "Locally stored replica set configuration does not have a valid entry for the current node; waiting for "
         + "reconfig or remote heartbeat"
 
-    /// The process that must listen at a member's configured address; nil in a ready-made cluster.
-    func addressedProcess(of member: Int, in set: SetRef) -> Int? {
-        servers.keepsAddresses ? place(.member(set, member)) : nil
-    }
-
     /// Whether a member's process runs, but does not listen at the configured address. It then calls itself REMOVED,
     /// and is down for the other members.
     func isOutsideConfiguration(_ member: Int, in set: SetRef) -> Bool {
-        guard self[set, member].isDown, let index = addressedProcess(of: member, in: set) else { return false }
+        guard self[set, member].isDown, let index = place(.member(set, member)) else { return false }
         return servers.processes[index].isListening && !leads(self[set, member].address, from: index, to: index)
     }
 
@@ -28,7 +23,7 @@ extension Cluster {
     func member(
         named entry: ConfigurationDocument.Entry, of document: ConfigurationDocument, in set: SetRef
     ) -> Int? {
-        guard servers.keepsAddresses, case .member(set, let member)? = servers.process(at: entry.host)?.place else {
+        guard case .member(set, let member)? = servers.process(at: entry.host)?.place else {
             return nil
         }
         let present = self[set, member].host
@@ -57,7 +52,6 @@ extension Cluster {
 
     /// Looks for the missing members after a change of `/etc/hosts`. The others keep their connections.
     mutating func resolveMembersAgain() {
-        guard servers.keepsAddresses else { return }
         for set in allSets {
             guard let running = servers.members(of: set).first(where: { servers.processes[$0].isListening }) else {
                 continue

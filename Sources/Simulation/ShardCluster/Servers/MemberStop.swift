@@ -24,7 +24,7 @@ package struct MemberStop: Sendable, Hashable {
 
 extension Cluster {
     mutating func recordStop(of index: Int, by signal: ProcessSignal) {
-        guard servers.tracksRestarts, case .member(let set, let member) = servers.processes[index].place else { return }
+        guard case .member(let set, let member) = servers.processes[index].place else { return }
         let notReady = self[set].members.indices.filter { other in
             other != member && self[set, other].isDataBearing && !isReady(other, in: set)
         }

@@ -37,7 +37,7 @@ extension Cluster {
 
     /// Only containers know the names of containers.
     private func knows(_ name: String, of host: String, on origin: String) -> Bool {
-        !servers.keepsAddresses || servers.container(host) == nil || servers.container(origin) != nil
+        servers.container(host) == nil || servers.container(origin) != nil
             || servers.localNames.contains(name)
     }
 
@@ -45,7 +45,7 @@ extension Cluster {
     private func isBound(_ process: ServerProcess, to name: String, for origin: String) -> Bool {
         guard process.host == origin else { return servers.listens(process, onLoopback: false) }
         // A lab does not say which interface the other names of the learner's machine stand for.
-        if !servers.keepsAddresses || origin == ServerRegistry.localhost && servers.localNames.contains(name) {
+        if origin == ServerRegistry.localhost && servers.localNames.contains(name) {
             return true
         }
         return servers.listens(process, onLoopback: servers.isLoopback(name, on: origin))

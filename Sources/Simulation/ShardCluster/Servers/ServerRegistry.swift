@@ -15,8 +15,6 @@ package struct ServerRegistry: Sendable, Hashable {
     package internal(set) var services: [String: MongodService] = [:]
     /// The names by which all hosts reach `localhost`, in lower case.
     var localNames: [String] = ["host.docker.internal"]
-    /// Only the `Legacy` folders read this.
-    package internal(set) var hasRealisticProcesses: Bool = false
     private var nextPID = 1_001
 
     static let processLimit = 64

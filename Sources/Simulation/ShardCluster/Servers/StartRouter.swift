@@ -39,7 +39,7 @@ extension Cluster {
             let found = servers.process(at: host, from: servers.processes[index].host)
             guard case .member(.config, _)? = found?.place else { continue }
             // Like a driver, it continues with the names in the set's configuration.
-            guard let target = addressedProcess(of: primary, in: .config) else { return nil }
+            guard let target = place(.member(.config, primary)) else { return nil }
             if leads(configServers.members[primary].address, from: index, to: target) { return nil }
         }
         return reason

@@ -40,7 +40,6 @@ extension Cluster {
         -> Int
     {
         _ = try line.oplogBytes()
-        if servers.startsAtOnce { return try startAtOnce(line, on: host, in: directory) }
         try line.checkCacheSize()
         let new = try newProcess(line, on: host, in: directory)
         // A server binds its port before it locks its data directory.
@@ -73,7 +72,7 @@ extension Cluster {
     }
 
     /// The slot keeps its log, its data and its place in the cluster.
-    mutating func launch(_ new: ServerProcess, in index: Int, startupTime: Micros) {
+    private mutating func launch(_ new: ServerProcess, in index: Int, startupTime: Micros) {
         var process = servers.processes[index]
         process.host = new.host
         process.line = new.line

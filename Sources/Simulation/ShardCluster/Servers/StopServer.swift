@@ -10,20 +10,17 @@ package enum ProcessSignal: String, Sendable {
 }
 
 extension Cluster {
-    /// After SIGTERM, the process keeps running until its `stopsAt`. Only `stopsAtOnce` returns an operation to wait for.
-    package mutating func signalServer(_ index: Int, _ signal: ProcessSignal) -> OperationID? {
+    /// After SIGTERM, the process keeps running until its `stopsAt`.
+    package mutating func signalServer(_ index: Int, _ signal: ProcessSignal) {
         let state = servers.processes[index].state
-        guard state != .stopped, state != .stopping || signal != .term else { return nil }
+        guard state != .stopped, state != .stopping || signal != .term else { return }
         if signal == .term {
             note("Received signal SIGTERM, shutting down", index)
+            _ = shutDown(index, timeoutSecs: ProcessTimes.shutdownTimeoutSecs, force: true, hasClient: false)
         } else {
             recordStop(of: index, by: signal)
-        }
-        guard signal == .term else {
             endServer(index, by: .kill)
-            return nil
         }
-        return shutDown(index, timeoutSecs: ProcessTimes.shutdownTimeoutSecs, force: true, hasClient: false)
     }
 
     /// - Throws: Unauthorized (13), CommandNotSupported (115) in a ready-made cluster.
@@ -54,7 +51,6 @@ extension Cluster {
     /// Returns the handover that the client waits for, if there is one.
     private mutating func shutDown(_ index: Int, timeoutSecs: Int64, force: Bool, hasClient: Bool) -> OperationID? {
         let deadline = now + .seconds(timeoutSecs)
-        if servers.stopsAtOnce { return shutDownAtOnce(index, deadline: deadline, force: force) }
         recordStop(of: index, by: .term)
         guard servers.processes[index].isListening else {
             endServer(index, by: .term)
@@ -73,7 +69,7 @@ extension Cluster {
     }
 
     /// The member of a process that must hand over before it stops.
-    func primaryWithPeers(_ index: Int) -> (set: SetRef, member: Int)? {
+    private func primaryWithPeers(_ index: Int) -> (set: SetRef, member: Int)? {
         guard case .member(let set, let member) = servers.processes[index].place, self[set, member].isPrimary,
             !self[set].isAlone(member)
         else { return nil }
@@ -90,7 +86,6 @@ extension Cluster {
     /// The part of a shutdown after a primary's handover. A secondary or a router spends the rest of the timeout in
     /// quiesce mode, so that its clients can finish.
     mutating func finishShutdown(of index: Int, deadline: Micros) {
-        if servers.stopsAtOnce { return endServer(index, by: .term) }
         guard servers.processes[index].isListening else { return }
         let quiesces =
             switch servers.processes[index].place {

@@ -1,10 +1,6 @@
 import ShardStorage
 
 extension Cluster {
-    func freeBytes(in stored: StoredCollection, on member: Int) -> Int64 {
-        topology.keepsFileSizes ? stored.freeBytes(on: member) : 0
-    }
-
     /// The member whose files a node reports for a shard: itself, or else the primary.
     func reportingMember(of shard: ShardID, at node: NodeAddress) -> Int {
         if case .member(shard, let member) = node { member } else { self[shard].acting }

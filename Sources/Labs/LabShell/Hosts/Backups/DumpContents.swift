@@ -26,9 +26,9 @@ struct DumpContents {
             guard target.hasSuffix(bsonSuffix) else {
                 throw .toolFailure("file \(target) does not have .bson extension")
             }
-            isSingleFile = database != nil || context.servers.restoresLikeRealTool
+            isSingleFile = true
             let folder = target.split(separator: "/").dropLast().last ?? "."
-            let inferred = isSingleFile && (folder == "." || folder == "..") ? "test" : path.parent.name
+            let inferred = folder == "." || folder == ".." ? "test" : path.parent.name
             try readCollection(target, of: database ?? inferred)
         } else if call.has("--collection") {
             throw .toolFailure("error scanning filesystem: file \(target) is a directory, not a bson file")
@@ -86,10 +86,6 @@ struct DumpContents {
             if isDirectory(file) {
                 try readDatabase(path.name, in: file)
             } else if path.name == "oplog.bson" {
-                oplogFiles.append(file)
-            } else if !context.servers.restoresLikeRealTool, call.has("--oplogReplay"),
-                path.path.hasSuffix("/local/oplog.rs.bson")
-            {
                 oplogFiles.append(file)
             } else {
                 skip(file)

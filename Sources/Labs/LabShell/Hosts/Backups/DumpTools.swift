@@ -11,7 +11,7 @@ extension Machine {
         let database = try call.dumpDatabase()
         let target = try call.dumpTarget()
         try connectDumpTool(call, database: database, context)
-        if call.program == .mongodump { return try dump(database, routerDatabases: ["config"], call, context) }
+        if call.program == .mongodump { return try dump(database, call, context) }
         let plan = try beginRestore(of: target, database: database, call, context)
         if plan.collections.contains(where: { $0.name.database == "config" }) {
             try refuseConfigDatabase(call, context)
@@ -20,7 +20,9 @@ extension Machine {
     }
 
     /// The tools look for the user in the database that they work on, even if a URI names none.
-    mutating func connectDumpTool(_ call: ProgramCall, database: String?, _ context: HostContext) throws(Interruption) {
+    private mutating func connectDumpTool(_ call: ProgramCall, database: String?, _ context: HostContext)
+        throws(Interruption)
+    {
         var uri = call.uri
         let hasSource = uri?.lowercased().firstRange(of: "authsource=") != nil
         if let given = uri, let database, !hasSource {

@@ -12,10 +12,7 @@ extension Machine {
         "chunks", "collections", "databases", "settings", "shards", "tags", "version",
     ]
 
-    /// - Parameter routerDatabases: The system databases that a full dump of a router has.
-    mutating func dump(_ database: String?, routerDatabases: [String], _ call: ProgramCall, _ context: HostContext)
-        throws(Interruption)
-    {
+    mutating func dump(_ database: String?, _ call: ProgramCall, _ context: HostContext) throws(Interruption) {
         try Self.checkDumpOptions(call, database: database, context)
         let query = try Self.dumpQuery(of: call)
         let hello = try command(["hello": 1], on: "admin", at: context.span)
@@ -29,7 +26,7 @@ extension Machine {
         if case .timestamp(let latest)? = hello["operationTime"] { time = max(time, latest) }
         let newest = call.has("--oplog") ? try oplog([("sort", ["$natural": -1]), ("limit", 1)], context) : []
         var databases = if let database { [database] } else { try userDatabases(context) }
-        if database == nil, isRouter { databases += routerDatabases }
+        if database == nil, isRouter { databases.append("config") }
         var output = DumpOutput(call: call, context: context)
         for name in databases {
             for info in try collectionsToDump(of: name, isFullDump: database == nil, call, context) {

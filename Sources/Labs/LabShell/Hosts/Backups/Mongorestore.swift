@@ -107,8 +107,7 @@ extension Machine {
         // The real tool drops only an index that it has yet to build.
         let writes = entries.filter { entry in
             !Self.postponesIndex(of: entry, in: &indexes)
-                && !(context.servers.restoresLikeRealTool && entry["op"] == "c"
-                    && entry["o"]?.document?.firstKey == "dropIndexes")
+                && !(entry["op"] == "c" && entry["o"]?.document?.firstKey == "dropIndexes")
         }
         for start in stride(from: 0, to: writes.count, by: Self.restoreBatch) {
             let batch = writes[start...].prefix(Self.restoreBatch).map(BSONValue.document)

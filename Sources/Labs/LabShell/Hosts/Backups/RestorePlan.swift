@@ -28,7 +28,7 @@ struct RestorePlan {
             guard let text = contents.isSingleFile ? source : Self.destination(of: source, database: database, call)
             else { continue }
             guard let name = try? Namespace(parsing: text) else { throw .toolFailure("invalid namespace \(text)") }
-            if context.servers.restoresLikeRealTool, collections.contains(where: { $0.name == name }) {
+            if collections.contains(where: { $0.name == name }) {
                 throw .toolFailure("cannot restore with conflicting namespace destinations")
             }
             collections.append(Collection(name: name, file: file, documents: found.documents, metadata: found.metadata))

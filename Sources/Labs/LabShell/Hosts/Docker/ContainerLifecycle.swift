@@ -17,7 +17,7 @@ extension Machine {
                 mounts[mount.target] = (container.project == nil ? context.directory : .learnersHome).resolving(path)
             }
         }
-        if context.servers.runsImageSetup, mounts.keys.contains(where: { HostPath($0, on: "").path == "/data" }) {
+        if mounts.keys.contains(where: { HostPath($0, on: "").path == "/data" }) {
             let targets = mounts.keys.map { HostPath($0, on: "").path }
             for path in MongoImage.volumes where !targets.contains(path) {
                 mounts[path] = HostPath(path, on: definition.name)
@@ -34,7 +34,6 @@ extension Machine {
             try cluster.addContainer(host)
         }
         state.client.docker.containers.append(container)
-        if !context.servers.runsImageSetup { try warnOfSkippedSetup(of: definition) }
     }
 
     mutating func remove(_ container: DockerContainer, _ context: HostContext) throws(Interruption) {

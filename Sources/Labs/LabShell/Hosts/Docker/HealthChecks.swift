@@ -44,7 +44,7 @@ extension Machine {
     }
 
     /// Runs the check once, without showing its output.
-    mutating func healthCheckFailure(of container: DockerContainer, _ context: HostContext) throws(Interruption)
+    private mutating func healthCheckFailure(of container: DockerContainer, _ context: HostContext) throws(Interruption)
         -> ShellError?
     {
         var inside = container.context(from: context)

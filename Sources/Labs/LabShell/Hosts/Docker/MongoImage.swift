@@ -42,16 +42,14 @@ extension Machine {
     mutating func prepareServer(_ command: [String], _ context: HostContext) throws(Interruption) -> [String] {
         guard command[0] == "mongod" else { return command }
         var words = command
-        if context.servers.runsImageSetup {
-            let hasUser = context.variables[MongoImage.userVariable] ?? "" != ""
-            guard hasUser == (context.variables[MongoImage.passwordVariable] ?? "" != "") else {
-                throw .failure(
-                    "error: missing '\(MongoImage.userVariable)' or '\(MongoImage.passwordVariable)'.",
-                    remedy: "Set both, or neither.")
-            }
-            try initialiseData(for: command, createsUser: hasUser, context)
-            if hasUser, !words.contains("--auth") { words.append("--auth") }
+        let hasUser = context.variables[MongoImage.userVariable] ?? "" != ""
+        guard hasUser == (context.variables[MongoImage.passwordVariable] ?? "" != "") else {
+            throw .failure(
+                "error: missing '\(MongoImage.userVariable)' or '\(MongoImage.passwordVariable)'.",
+                remedy: "Set both, or neither.")
         }
+        try initialiseData(for: command, createsUser: hasUser, context)
+        if hasUser, !words.contains("--auth") { words.append("--auth") }
         return Self.choosesInterfaces(words, context) ? words : words + ["--bind_ip_all"]
     }
 

@@ -16,12 +16,7 @@ extension Machine {
         let earlierFailure = passedFailure
         defer { passedFailure = earlierFailure }
         let stopped = containers.filter { $0.processes(in: context.servers).isEmpty }
-        let errors =
-            if context.servers.hasOldPrograms {
-                try startOldContainers(stopped, isAttached: isAttached, context)
-            } else {
-                try startWithRestarts(stopped, isAttached: isAttached, context)
-            }
+        let errors = try startWithRestarts(stopped, isAttached: isAttached, context)
         guard var first = errors.first else { return }
         let others = errors.dropFirst().prefix(Self.maxListedErrors).map(\.text)
         let rest = errors.count - 1 - others.count
@@ -95,9 +90,7 @@ extension Machine {
         do throws(Interruption) {
             if container.isServer {
                 try startServer(of: container.definition, inside)
-            } else if try !runNested(HostScript(words: container.definition.words), inside),
-                context.servers.failsLikeRealHosts
-            {
+            } else if try !runNested(HostScript(words: container.definition.words), inside) {
                 throw .failure("Its last command failed.")
             }
         } catch {

@@ -65,7 +65,6 @@ extension SandboxPointer {
     ) throws(Interruption) {
         let hello = run(["hello": 1], database: "admin", on: seed)
         var members = hello["hosts"]?.array?.compactMap(\.string) ?? []
-        if cluster.servers.hasOldPrograms { return try requireAnyMember(of: members, from: origin, at: span) }
         if options.readPreference?["mode"]?.string ?? "primary" != "primary" {
             members += hello["passives"]?.array?.compactMap(\.string) ?? []
         } else if let primary = hello["primary"]?.string,

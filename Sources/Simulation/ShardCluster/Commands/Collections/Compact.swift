@@ -24,7 +24,7 @@ extension Cluster {
         if catalog.views.contains(name) { throw CommandError(.commandNotSupportedOnView, "can't compact a view") }
         let stored = self[shard].collections[name]
         guard stored != nil || name == .oplog else { throw .namespaceNotFound("collection does not exist") }
-        let free = stored.map { freeBytes(in: $0, on: member) } ?? 0
+        let free = stored.map { $0.freeBytes(on: member) } ?? 0
         let freed = free >> 20 >= targetMB ? free : 0
         if try arguments.strictBool("dryRun") == true {
             return .reply(success(["estimatedBytesFreed": .integer(freed)]), latency: CommandCosts.local)

@@ -89,7 +89,7 @@ extension Cluster {
                 sum.indexes += stored.indexes.count
                 sum.objects += Int64(stored.count)
                 sum.dataBytes += stored.dataBytes
-                sum.freeBytes += freeBytes(in: stored, on: member)
+                sum.freeBytes += stored.freeBytes(on: member)
                 sum.indexBytes += stored.totalIndexBytes
             }
             // A server reports no disk for a database that it does not store.

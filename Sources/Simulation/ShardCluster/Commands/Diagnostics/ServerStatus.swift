@@ -8,7 +8,7 @@ extension Cluster {
             "host": .string(host(of: request.node)), "version": .string(ServerVersion.text),
         ]
         let process = servers.isInUse ? server(at: request.node).map { servers.processes[$0] } : nil
-        let start = servers.tracksRestarts ? process?.startedAt : nil
+        let start = process?.startedAt
         switch request.node {
         case .router(let index):
             reply.append("process", "mongos")

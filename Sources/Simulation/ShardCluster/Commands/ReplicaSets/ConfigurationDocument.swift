@@ -60,11 +60,11 @@ struct ConfigurationDocument {
             }
             entries.append(try Self.entry(member))
         }
-        try Self.requireOneKindOfNames(entries.map(\.host), except: servers.keepsAddresses ? nil : host)
+        try Self.requireOneKindOfNames(entries.map(\.host))
         self.entries = entries.map { given in
             var entry = given
             entry.host = servers.resolved(given.host, on: host)
-            if servers.keepsAddresses, entry.host != given.host { entry.alias = given.host }
+            if entry.host != given.host { entry.alias = given.host }
             return entry
         }
         let given = ConfigurationReader("ReplSetConfig.settings", try reader.document("settings") ?? [:])
@@ -106,9 +106,9 @@ struct ConfigurationDocument {
     }
 
     /// Rejects a mix of localhost and remote host names, since other hosts cannot use a localhost reference.
-    private static func requireOneKindOfNames(_ names: [String], except host: String?) throws(CommandError) {
+    private static func requireOneKindOfNames(_ names: [String]) throws(CommandError) {
         let others = names.filter { !HostNames.isLocal($0) }
-        guard others.count < names.count, others.contains(where: { HostNames.host(of: $0) != host }) else { return }
+        guard others.count < names.count, !others.isEmpty else { return }
         throw .newReplicaSetConfigurationIncompatible(
             "Either all host names in a replica set configuration must be localhost references, or none must be; "
                 + "found \(names.count - others.count) out of \(names.count)")

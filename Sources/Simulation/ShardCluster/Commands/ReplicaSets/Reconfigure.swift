@@ -115,7 +115,7 @@ extension Cluster {
     private func isOwn(
         _ entry: ConfigurationDocument.Entry, of new: ConfigurationDocument, at member: Int, in set: SetRef
     ) -> Bool {
-        guard let index = addressedProcess(of: member, in: set) else { return entry.host == self[set, member].host }
+        guard let index = place(.member(set, member)) else { return entry.host == self[set, member].host }
         return self.member(named: entry, of: new, in: set) == member && leads(entry.address, from: index, to: index)
     }
 
@@ -179,7 +179,7 @@ extension Cluster {
     ) -> Bool {
         let known = self[set].members.firstIndex { $0.host == entry.host }
         if let known, self[set, known].address == entry.address { return answers(known, to: member, in: set) }
-        guard let index = addressedProcess(of: member, in: set),
+        guard let index = place(.member(set, member)),
             entry.settings.arbiterOnly || self[set].configuration.entries.contains(where: { $0.id == entry.id })
         else { return true }
         return refusal(of: entry.address, by: index) == nil

@@ -43,7 +43,7 @@ extension Cluster {
         guard let resharding else { return nil }
         let recipients = resharding.chunks.shards
         guard recipients.contains(shard) else { return owners(of: resharding.namespace).contains(shard) ? 0 : nil }
-        return topology.keepsFileSizes ? copied(of: resharding).done.bytes / Int64(recipients.count) : 0
+        return copied(of: resharding).done.bytes / Int64(recipients.count)
     }
 
     private typealias Amount = (documents: Int64, bytes: Int64)
