@@ -11,6 +11,8 @@ package struct MethodOption: Sendable {
     package let standard: String
     /// Nil if it changes the same as its method.
     package let change: ChangeKind?
+    /// Whether only archived labs use it, so that help, completion and messages leave it out.
+    package let isHidden: Bool
 
     package indirect enum Kind: Sendable {
         case text
@@ -33,8 +35,10 @@ package struct MethodOption: Sendable {
     }
 
     package init(
-        _ name: String, _ kind: Kind, _ summary: String, default standard: String = "", change: ChangeKind? = nil
+        _ name: String, _ kind: Kind, _ summary: String, default standard: String = "", change: ChangeKind? = nil,
+        isHidden: Bool = false
     ) {
+        self.isHidden = isHidden
         self.change = change
         self.name = name
         self.kind = kind

@@ -45,7 +45,7 @@ extension StartingPoint {
     private static let replicas = StartingPoint(
         name: "replicas", title: "Replica set",
         setup: """
-            regions.probe({ name: "app", from: "us-east-1", collection: "shop.orders", writes: 2, for: "1h" })
+            regions.probe({ name: "app", from: "us-east-1", collection: "shop.orders", writes: 2, duration: "1h" })
             wait("10s")
             """,
         text: """

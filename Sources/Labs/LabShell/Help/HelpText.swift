@@ -119,7 +119,7 @@ enum CommandHelp {
 extension [MethodOption] {
     /// All options including nested ones, each named by its path: `behavior.scaleUp.policies[].type`.
     var listed: [(name: String, text: String)] {
-        flatMap { option in
+        filter { !$0.isHidden }.flatMap { option in
             let prefix = if case .documents = option.kind { option.name + "[]." } else { option.name + "." }
             return [(option.name, option.text)] + option.inner.listed.map { (prefix + $0.name, $0.text) }
         }

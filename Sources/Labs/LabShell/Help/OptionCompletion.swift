@@ -13,7 +13,7 @@ extension Shell {
             guard let option = options.first(where: { $0.name == name }) else { return nil }
             options = option.inner
         }
-        return options.isEmpty ? nil : options.map(\.name)
+        return options.isEmpty ? nil : options.filter { !$0.isHidden }.map(\.name)
     }
 }
 

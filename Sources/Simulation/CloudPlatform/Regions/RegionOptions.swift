@@ -26,7 +26,7 @@ extension ProbeSpecification {
             "For a collection: new documents per second, instead of reads and writes of a fixed set of keys."),
         MethodOption("keys", .integer(1...100), "How many keys they are spread over.", default: "10"),
         MethodOption("duration", .span(0 ... .max), "How long it runs.", default: "\"1m\""),
-        MethodOption("for", .span(0 ... .max), "The old name of duration."),
+        MethodOption("for", .span(0 ... .max), "The old name of duration.", isHidden: true),
         MethodOption("timeout", .span(0 ... .max), "The timeout of an operation.", default: "\"5s\""),
         MethodOption(
             "readPreference", .other("a mode or a document"),

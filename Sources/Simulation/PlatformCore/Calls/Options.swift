@@ -39,7 +39,8 @@ package struct Options {
 
     package func refuseUnknown(_ known: [String]) throws(CommandError) {
         for key in document.keys where !known.contains(key) {
-            throw .badValue("\(owner) has no option \"\(key)\". Valid options: \(known.joined(separator: ", ")).")
+            let listed = known.filter { name in declared?.first { $0.name == name }?.isHidden != true }
+            throw .badValue("\(owner) has no option \"\(key)\". Valid options: \(listed.joined(separator: ", ")).")
         }
     }
 

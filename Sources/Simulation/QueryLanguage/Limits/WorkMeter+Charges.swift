@@ -35,7 +35,7 @@ extension WorkMeter {
         meter.freeBytes -= addedBytes
     }
 
-    /// How many units a write may overdraw the meter by. Journals of earlier releases keep the write that crossed it.
+    /// How many units a write may overdraw the meter by.
     private static let writeOverdraft = 5_000_000
 }
 

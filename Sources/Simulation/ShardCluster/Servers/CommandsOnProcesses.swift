@@ -50,8 +50,6 @@ extension Cluster {
 
     /// Runs a command on a process without a replica set: a standalone, or a member that is not initiated yet.
     private mutating func begin(_ request: CommandRequest, onUninitiated index: Int) -> CommandOutcome {
-        // A standalone that an earlier behaviour started has no storage yet.
-        if servers.processes[index].storage == nil { openStorage(of: index) }
         let outer = exchange(&users, with: servers.processes[index].storage.map { self[$0].users } ?? UserDirectory())
         defer {
             let own = exchange(&users, with: outer)

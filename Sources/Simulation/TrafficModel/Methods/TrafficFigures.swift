@@ -36,7 +36,7 @@ extension TrafficWorld {
     static let trafficFigures: [SubsystemMethod<Self>] = [
         figure(
             "figures",
-            "Shows requests issued, answered, failed and in flight, success, throughput, latencies, errors by kind, retries; for a call, also its cache or queue."
+            "Shows requests sent, answered, failed and in flight, success, throughput, latencies, errors by kind, retries; for a call, also its cache or queue."
         ) { traffic, sum, place, window in .document(traffic.figures(sum, place, window)) },
         .reads(
             "percentile", [clientsName, .number("percent"), .window],
@@ -56,7 +56,7 @@ extension TrafficWorld {
         ) { traffic, call in try traffic.utilisation(call) },
         .reads(
             "series", [clientsName, .string("figure"), .window],
-            "Lists a figure by second: issued, answered, failed, retries, p50Ms, p99Ms.", #""shop", "p99Ms""#
+            "Lists a figure by second: requests, answered, failed, retries, p50Ms, p99Ms.", #""shop", "p99Ms""#
         ) { traffic, call in try traffic.trafficSeries(call) },
     ]
 

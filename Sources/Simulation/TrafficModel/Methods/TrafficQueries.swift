@@ -16,7 +16,7 @@ extension TrafficWorld {
         document.append("retries", .number(sum.retries))
         if let breaker = clients[place].breaker { document.append("breaker", .string(breaker.state.rawValue)) }
         appendFigures(ofCall: place, sum, to: &document)
-        // The old name of `requests`.
+        // The old name of `requests`, which archived labs such as on-call/checkout of 0.13.0 read.
         document.append("issued", .number(sum.issued))
         return document
     }

@@ -144,8 +144,6 @@ extension TrafficWorld {
             document.append("breakerRefused", .number(breaker.refused))
         }
         if client.budget.ratio != nil { document.append("budgetRefused", .number(client.budget.refused)) }
-        // The old name of `requests`.
-        document.append("issued", .number(client.issued))
         return document
     }
 

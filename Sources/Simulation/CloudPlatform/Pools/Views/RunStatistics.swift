@@ -40,7 +40,7 @@ struct RunStatistics {
         if run.specification.readsOwnWrites {
             document.append("lostReads", .number(Int64(ended.lazy.filter(\.isStale).count)))
         }
-        // The old place of the percentiles.
+        // The old place of the percentiles, which mongodb/connection-pools of 0.13.0 reads.
         document.append("latency", .document(latency))
         return document
     }
