@@ -75,9 +75,7 @@ extension Session {
     ///
     /// - Parameter next: This session after it has entered the next step.
     func refusalOfDeadEnd(_ next: Session) -> Refusal? {
-        guard rules.refusesDeadEnds, !records[current].continuesFromReference, let broken = next.firstBrokenCheck else {
-            return nil
-        }
+        guard !records[current].continuesFromReference, let broken = next.firstBrokenCheck else { return nil }
         func canContinue(from state: SessionState) -> Bool {
             var session = self
             session.state = state

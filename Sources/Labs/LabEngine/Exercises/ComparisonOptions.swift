@@ -9,10 +9,6 @@ struct ComparisonOptions: Sendable {
     var ignored: [String] = []
     /// The top-level fields that may have another name.
     var renamable: [String] = []
-    /// A relative tolerance does not cover the rounding error of a sum that should be 0.
-    var absoluteTolerance: Double = 1e-12
-    /// See `InputRules.interpretsChanges`.
-    var interpretsChanges: Bool = true
 
     /// Gives the answer's renamable fields the names that the result uses, both in the answer and in these options.
     mutating func adoptNames(of result: BSONValue, in answer: BSONValue) -> BSONValue {

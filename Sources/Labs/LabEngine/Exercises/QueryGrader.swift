@@ -14,14 +14,11 @@ struct QueryGrader: Sendable {
     /// False if the answer ends with the acknowledgement of a write, or has no last value.
     private(set) var comparesValue: Bool = true
     private var options: ComparisonOptions
-    /// The state before a write's `startNewSecond()`.
-    private var original: SessionState
 
     init(_ exercise: ExercisePlan, of lab: Lab, on state: SessionState) {
         let block = exercise.block
         self.exercise = exercise
         self.state = state
-        original = state
         options = ComparisonOptions(
             order: block.sortedFields, unordered: block.unordered, ignored: block.ignored, renamable: block.renamable)
         var sandbox = state.sandbox
@@ -36,19 +33,6 @@ struct QueryGrader: Sendable {
         writing.runAnswer()
         writing.comparesValue = writing.expected.returnsData
         if writing.expected.change?.edits.isEmpty == false { self = writing }
-    }
-
-    /// The grader for an input that may have been recorded by an earlier release.
-    func following(_ rules: InputRules) -> QueryGrader {
-        var grader = self
-        if !rules.hasAbsoluteTolerance { grader.options.absoluteTolerance = 0 }
-        grader.options.interpretsChanges = rules.interpretsChanges
-        guard writes, !rules.gradesChanges else { return grader }
-        grader.writes = false
-        grader.comparesValue = true
-        grader.state = original
-        grader.runAnswer()
-        return grader
     }
 
     func run(_ code: String, isAuthors: Bool = false, rewrite: QueryTrace.Rewrite? = nil) -> QueryRun {

@@ -17,8 +17,9 @@ struct ResultKeys {
             isInteger = value.int64 != nil && (value.type != .double || double.magnitude <= 0x1p53)
         }
 
-        func isClose(to other: Number, absoluteTolerance: Double) -> Bool {
-            let tolerance = max(absoluteTolerance, 1e-9 * max(abs(double), abs(other.double)))
+        func isClose(to other: Number) -> Bool {
+            // A relative tolerance does not cover the rounding error of a sum that should be 0.
+            let tolerance = max(1e-12, 1e-9 * max(abs(double), abs(other.double)))
             return !(isInteger && other.isInteger) && abs(double - other.double) <= tolerance
         }
     }
@@ -27,12 +28,10 @@ struct ResultKeys {
     private var numbers: [Number] = []
     private let unordered: Set<String>
     private let ignored: [String]
-    private let tolerance: Double
 
     init(expected: BSONValue, options: ComparisonOptions) {
         unordered = Set(options.unordered)
         ignored = options.ignored
-        tolerance = options.absoluteTolerance
         var all: [Number] = []
         var pending = [expected]
         while let value = pending.popLast() {
@@ -41,7 +40,7 @@ struct ResultKeys {
         }
         for number in all.sorted(by: { $0.double < $1.double }) {
             if let last = numbers.last,
-                last.double == number.double || last.isClose(to: number, absoluteTolerance: tolerance)
+                last.double == number.double || last.isClose(to: number)
             {
                 if number.isInteger { numbers[numbers.count - 1] = number }
             } else {
@@ -88,6 +87,6 @@ struct ResultKeys {
             if numbers[middle].double < number.double { low = middle } else { high = middle }
         }
         let nearest = numbers[number.double - numbers[low].double < numbers[high].double - number.double ? low : high]
-        return nearest.isClose(to: number, absoluteTolerance: tolerance) ? nearest.value : .none
+        return nearest.isClose(to: number) ? nearest.value : .none
     }
 }

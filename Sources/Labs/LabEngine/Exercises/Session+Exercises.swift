@@ -81,7 +81,7 @@ extension Session {
     }
 
     func grader(of exercise: ExercisePlan) -> QueryGrader {
-        (exercises.graders[exercise.number] ?? QueryGrader(exercise, of: plan.lab, on: state)).following(rules)
+        exercises.graders[exercise.number] ?? QueryGrader(exercise, of: plan.lab, on: state)
     }
 
     /// A function's result describes the sandbox, so it is outdated once that changes.
@@ -93,7 +93,7 @@ extension Session {
         let grader = grader(of: exercise)
         if !exercise.usesLabData {
             if let warning = scenarioWarning { return [.refused(warning)] }
-            if rules.gradesChanges, !grader.writes, grader.expected.endsWithRepeatableWrite {
+            if !grader.writes, grader.expected.endsWithRepeatableWrite {
                 return [
                     .refused(
                         "This exercise has nothing to change in your sandbox. If you made its change in the shell, undo that.",
@@ -224,7 +224,7 @@ extension Session {
                 // Otherwise the tasks and the graph would show the file that the step began with.
                 _ = fromStartOfTries(as: name) { $0.save(code, as: file) }
                 state.sandbox.show(nil)
-            } else if rules.errorDiscardsLastRun, state.tries.start != nil {
+            } else if state.tries.start != nil {
                 _ = fromStartOfTries(as: name) { _ in [] }
             }
             let inFile = exercise.file.flatMap { error.located(inFile: $0, text: code) }

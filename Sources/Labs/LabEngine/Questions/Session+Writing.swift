@@ -15,9 +15,6 @@ extension Session {
         guard reachedStep(asking: id) != nil else {
             return "There is no written answer \(id) in this step or an earlier one."
         }
-        if let limit = rules.maxWrittenBytes, text.utf8.count > limit {
-            return "This answer has \(text.utf8.count) bytes, and the limit is \(limit). Shorten it."
-        }
         if let problem = WrittenQuestion.problem(inAnswer: text) { return problem }
         guard hasUsedAllVersions(of: id), isNewVersion(text, of: id) else { return nil }
         return "An answer can be saved \(WrittenQuestion.maxVersions) times. Your last version is kept."
@@ -45,6 +42,6 @@ extension Session {
 
     private func isNewVersion(_ text: String, of id: QuestionID) -> Bool {
         guard let last = writtenAnswer(to: id) else { return true }
-        return rules.comparesWrittenBytes ? !last.utf8.elementsEqual(text.utf8) : last != text
+        return !last.utf8.elementsEqual(text.utf8)
     }
 }

@@ -1,30 +1,18 @@
 import BSON
 import LabFormat
 
-/// Compares answers by spelling, for blanks in files and for replays of earlier releases. Questions use `ExpectedAnswer`.
+/// Compares answers by spelling, for blanks in files. Questions use `ExpectedAnswer`.
 enum Answers {
     /// Compares texts, ignoring case and leading and trailing white space.
     static func same(_ text: String, _ right: String) -> Bool {
         text.trimmed.lowercased() == right.trimmed.lowercased()
     }
 
-    /// Like `same`, but any white space between two words counts as one space.
-    static func matches(_ text: String, anyOf spellings: [String]) -> Bool {
-        func words(_ text: String) -> [Substring] { text.lowercased().split(whereSeparator: \.isWhitespace) }
-        return spellings.map(words).contains(words(text))
-    }
-
-    /// Compares numbers by value, with the tolerance `within`, and everything else as text.
-    static func matches(_ text: String, _ right: BSONValue, within: Double?) -> Bool {
+    /// Compares numbers by value, and everything else as text.
+    static func matches(_ text: String, _ right: BSONValue) -> Bool {
         guard let expected = right.double else { return same(text, right.answerText) }
         guard let given = Double(text.trimmed), given.isFinite else { return false }
-        return abs(given - expected) <= (within ?? 0)
-    }
-
-    /// Like `matches(_:_:within:)`, but reads the number in the style of the lab's language.
-    static func matches(_ text: String, _ right: BSONValue, within: Double?, style: NumberStyle) -> Bool {
-        guard style != .point, let expected = right.double else { return matches(text, right, within: within) }
-        return style.readings(of: text).contains { abs($0 - expected) <= (within ?? 0) }
+        return given == expected
     }
 
     /// Turns 21,400, as the shell prints it, into 21400. Other texts are unchanged.

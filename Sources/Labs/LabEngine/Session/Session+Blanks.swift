@@ -9,9 +9,7 @@ extension Session {
     /// Fills a blank; if that completes a file, the file is written to the sandbox, right or wrong.
     mutating func fill(_ number: Int, _ text: String) -> [Effect] {
         guard let blank = step.blanks[number: number] else { return [noSuch("blank", number, of: step.blanks.count)] }
-        if rules.refusesUnreadable, let problem = unreadable(text, in: blank) {
-            return [.refused(problem, nil)]
-        }
+        if let problem = unreadable(text, in: blank) { return [.refused(problem, nil)] }
         let before = state
         state.entered[number] = text
         var file: String?
@@ -108,10 +106,9 @@ extension Session {
     private func isRight(_ text: String, for blank: OpenBlank) -> Bool {
         let expected: BSONValue? = blank.kind == .text ? .string(blank.answer) : state.value(ofLearner: blank.answer)
         guard let expected else { return false }
-        if Answers.matches(text, expected, within: nil) { return true }
+        if Answers.matches(text, expected) { return true }
         // The text goes into the file as typed, where quotes or a unit would change its meaning.
         let isLiteral = Double(text.trimmed) != nil || ["{", "["].contains(text.trimmed.prefix(1))
-        return rules.comparesAnswersByValue && isLiteral
-            && ExpectedAnswer.value(expected, within: nil).judge(text) == .right
+        return isLiteral && ExpectedAnswer.value(expected, within: nil).judge(text) == .right
     }
 }

@@ -61,7 +61,7 @@ extension Session {
             return trial
         }
         // Starting from the learner's state, a solution may fail and reach a value that no passing solution can.
-        let passing = rules.parNeedsPassing ? ends.filter(\.holdsAllChecks) : []
+        let passing = ends.filter(\.holdsAllChecks)
         for trial in passing.isEmpty ? ends : passing {
             for (index, goal) in step.goals.enumerated() where goal.par == nil {
                 guard let value = trial.value(of: goal) else { continue }

@@ -29,7 +29,7 @@ extension Session {
         if records[current].revealed.insert(number).inserted {
             cost = records[current].score.charge(Costs(plan.mode).reveal)
         }
-        let filled = rules.revealFills && state.entered[number] != answer ? fill(number, answer) : []
+        let filled = state.entered[number] != answer ? fill(number, answer) : []
         return [.revealed(blank: number, answer: answer, cost: cost)] + filled + [.points(points(ofStep: stepNumber))]
     }
 

@@ -19,7 +19,7 @@ extension Session {
         case .expression(let source, let within):
             // Finding the answer's type means playing the solution, which is too slow to do for every plain number.
             guard !isPlainNumber(text, in: quiz), let value = solvedValue(source, of: quiz, from: state) else { break }
-            expected = .value(value, within: rules.refusesOtherNotations ? within : nil)
+            expected = .value(value, within: within)
         }
         if let expected, let refusal = judge(text, expected, in: quiz).refusal { return [refusal] }
         return wait(for: quiz, with: text)
@@ -43,7 +43,6 @@ extension Session {
 
     /// Settles only the predictions that are due, so that an early check does not reveal a result.
     mutating func settlePredictions(atCheckWith verdicts: [Verdict]) -> [Effect] {
-        if !rules.settlesPredictions { gradePredictionsBySpelling() }
         let isSolved: Bool = verdicts.allSatisfy { $0.holds || $0.part == .quiz || $0.part == .goal }
         var effects: [Effect] = []
         for quiz in unsettledPredictions {
@@ -78,7 +77,7 @@ extension Session {
 
     /// The open predictions that were made or are optional.
     private var unsettledPredictions: [QuizPlan] {
-        guard rules.settlesPredictions, !hasGivenUp(step: stepNumber), scenarioWarning == nil else { return [] }
+        guard !hasGivenUp(step: stepNumber), scenarioWarning == nil else { return [] }
         return step.quizzes.filter { $0.isOptional ? !isAnswered(quiz: $0.number) : prediction(of: $0) != nil }
     }
 

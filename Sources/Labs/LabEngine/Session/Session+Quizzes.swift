@@ -8,19 +8,17 @@ extension Session {
             return [noSuch("question", number, of: step.quizzes.count)]
         }
         if waitingQuizzes(inStep: stepNumber).contains(number) { return [.refused(quiz.waitingNote, nil)] }
-        if quiz.predict, rules.settlesPredictions { return predict(text, in: quiz) }
+        if quiz.predict { return predict(text, in: quiz) }
         if isAnswered(quiz: number) { return [.refused("Question \(number) is already answered.", .check)] }
         switch quiz.response {
         case .options(let options): return choose(text, of: options, in: quiz)
-        case .expression(let source, let within) where rules.comparesAnswersByValue:
+        case .expression(let source, let within):
             // The answer is a value of the sandbox, which a changed scenario could make trivial.
             if let warning = scenarioWarning { return [.refused(warning)] }
             guard let value = state.evaluator(stepStart).value(source) else { return [Self.noValueYet] }
             return grade(text, .value(value, within: within), in: quiz)
-        case .text(let spellings) where rules.comparesAnswersByValue:
+        case .text(let spellings):
             return grade(text, .spellings(spellings), in: quiz)
-        case .expression(let source, let within): return giveBySpelling(text, source, within, in: quiz)
-        case .text(let spellings): return grade(quiz, right: Answers.matches(text, anyOf: spellings), why: [])
         }
     }
 
@@ -54,19 +52,13 @@ extension Session {
 
     /// The first question that is asked before the commands and has no answer yet.
     var openPrediction: QuizPlan? {
-        step.quizzes.first { quiz in
-            // Earlier behaviours locked the shell for every prediction, but had none that named an experiment.
-            let locks: Bool = rules.settlesPredictions || quiz.experiment.isNamed ? quiz.locksShell : quiz.predict
-            return locks && !records[current].quizzes[quiz.number - 1].tried
-        }
+        step.quizzes.first { $0.locksShell && !records[current].quizzes[$0.number - 1].tried }
     }
 
     /// Answers a quiz correctly, with the value that the sandbox gives.
     mutating func answerRight(_ quiz: QuizPlan) -> [Effect] {
-        let waits: Bool = rules.settlesPredictions ? quiz.predict : quiz.predictsValue
-        if rules.settlesPredictions, answers[quiz.number - 1] != .open { return [] }
-        guard let text = rightAnswer(to: quiz) else { return [] }
-        return waits ? wait(for: quiz, with: text) : grade(quiz, right: true, why: [])
+        guard answers[quiz.number - 1] == .open, let text = rightAnswer(to: quiz) else { return [] }
+        return quiz.predict ? wait(for: quiz, with: text) : grade(quiz, right: true, why: [])
     }
 
     mutating func wait(for quiz: QuizPlan, with text: String) -> [Effect] {
@@ -123,7 +115,7 @@ extension Session {
                 .quiz, title, state, points: points, of: quiz.points,
                 reasons: detail.isEmpty ? [] : [Reason(notes: detail)])
         }
-        if quiz.isOptional, rules.settlesPredictions {
+        if quiz.isOptional {
             var optional: Verdict = verdict(.holds)
             optional.isOptional = true
             return optional

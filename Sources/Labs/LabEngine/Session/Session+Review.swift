@@ -44,7 +44,7 @@ extension Session {
     }
 
     private var hasOwnWeakWrite: Bool {
-        rules.countsRepeatedRisks && weakWrites(since: stepStart) > state.historyBox.value.labWeakWrites
+        weakWrites(since: stepStart) > state.historyBox.value.labWeakWrites
     }
 
     func weakWrites(since earlier: SessionState) -> Int {

@@ -3,18 +3,18 @@ import LabFormat
 
 extension Session {
     func judge(_ text: String, _ expected: ExpectedAnswer, in quiz: QuizPlan) -> ExpectedAnswer.Judgement {
-        func judged(_ text: String, checksNotation: Bool) -> ExpectedAnswer.Judgement {
+        func judged(_ text: String) -> ExpectedAnswer.Judgement {
             let judgement = expected.judge(text, question: quiz.ask, unit: quiz.unit, style: plan.lab.numberStyle)
-            guard judgement == .wrong, checksNotation else { return judgement }
+            guard judgement == .wrong else { return judgement }
             return notationProblem(of: text, expected, in: quiz).map { .unreadable($0) } ?? .wrong
         }
-        let whole = judged(text, checksNotation: true)
+        let whole = judged(text)
         // Only the right answer tells `:answer 1 server` from `:answer 1 shard-02`, where 1 is the question's number.
         let rest = String(text.dropFirst(2))
         guard whole != .right, step.quizzes.count == 1, text.hasPrefix("1 "), !TypedLine.isChoice(rest) else {
             return whole
         }
-        let unnumbered = judged(rest, checksNotation: rules.refusesOtherNotations)
+        let unnumbered = judged(rest)
         return unnumbered.problem == nil ? unnumbered : whole
     }
 
@@ -22,12 +22,7 @@ extension Session {
     func isPlainNumber(_ text: String, in quiz: QuizPlan) -> Bool {
         guard Double(text) != nil else { return false }
         let isFraction = ExpectedAnswer.isFraction(text, style: plan.lab.numberStyle)
-        guard rules.refusesOtherNotations else { return !(isFraction && refusesFractions(quiz)) }
         return !isFraction && Set(NumberStyle.comma.readings(of: text)).count == 1
-    }
-
-    private func refusesFractions(_ quiz: QuizPlan) -> Bool {
-        rules.refusesFractions && QuestionUnits(question: quiz.ask, declared: quiz.unit).asksForPercentage
     }
 
     /// How to write a wrong number that was probably meant differently.
@@ -37,8 +32,9 @@ extension Session {
         let isFraction = number >= 1 && ExpectedAnswer.isFraction(text, style: style)
         let example = "enter 25 instead of \(style.text(0.25)), for example."
         // This only reveals that the answer is not below 1 %.
-        if isFraction, refusesFractions(quiz) { return "The question asks for a percentage: \(example)" }
-        guard rules.refusesOtherNotations else { return nil }
+        if isFraction, QuestionUnits(question: quiz.ask, declared: quiz.unit).asksForPercentage {
+            return "The question asks for a percentage: \(example)"
+        }
         // The words of a question show only in English that it asks for a percentage.
         let share = ExpectedAnswer.value(.double(number / 100), within: within.map { $0 / 100 })
         if isFraction, quiz.unit == nil, share.judge(text, style: style) == .right {

@@ -13,6 +13,9 @@ package struct SimulationRules: Sendable, Hashable {
     }
 
     package var cluster: ClusterRules { ClusterRules(behaviour: behaviour) }
+
+    /// Whether a probe may take the name of one that has ended. Sample: 0.1.0+202612230745, cam-cap.
+    var reusesProbeNames: Bool { behaviour >= 9 }
 }
 
 extension Platform {

@@ -131,17 +131,15 @@ import Testing
     }
 
     @Test(
-        "Work recorded by 0.9.0 keeps its verdict",
+        "A write is graded by its change, and a rounding error counts as 0",
         arguments: [
-            ("db.orders.deleteOne({ _id: 2 })", "db.orders.deleteOne({})", true),
-            ("db.orders.deleteOne({ _id: 2 })", "db.orders.findOneAndDelete({ _id: 2 })", false),
-            ("0.1 + 0.2 - 0.3", "0", false),
+            ("db.orders.deleteOne({ _id: 2 })", "db.orders.deleteOne({})", false),
+            ("db.orders.deleteOne({ _id: 2 })", "db.orders.findOneAndDelete({ _id: 2 })", true),
+            ("0.1 + 0.2 - 0.3", "0", true),
         ])
-    func releasedVerdicts(answer: String, code: String, wasCorrect: Bool) throws {
+    func verdicts(answer: String, code: String, isCorrect: Bool) throws {
         var session = try session(Self.query(answer))
-        #expect(try run(code, in: &session).isCorrect != wasCorrect)
-        session.rules = InputRules(behaviour: 18)
-        #expect(try run(code, in: &session).isCorrect == wasCorrect)
+        #expect(try run(code, in: &session).isCorrect == isCorrect)
     }
 
     @Test("Only attributes that affect verdicts change the edition")
@@ -214,10 +212,6 @@ import Testing
         session.type(.command("db.orders.drop()"))
         #expect(try run(code, in: &session).isCorrect)
         #expect(try run(code, in: &session).isCorrect)
-        var released = session
-        released.rules = InputRules(behaviour: 19)
-        #expect(try run("nothing()", in: &released).hasError)
-        #expect(released.holdsAllChecks)
         #expect(try run("db.orders.drop()\nnothing()", in: &session).errorLine == 2)
         #expect(!session.holdsAllChecks)
         session.type(.undo(1))

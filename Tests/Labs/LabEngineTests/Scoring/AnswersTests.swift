@@ -15,16 +15,14 @@ struct AnswersTests {
     }
 
     @Test(
-        "Values: numbers by value within the margin, other values as text",
+        "Values: numbers by value, other values as text",
         arguments: [
-            ("4", .int32(4), nil, true), ("4.0", .int32(4), nil, true), ("5", .int32(4), nil, false),
-            ("5", .int32(4), 1, true), ("5.5", .double(4), 1, false), (" 3e2 ", .int64(300), nil, true),
-            ("nan", .double(1), 1e9, false), ("inf", .double(1), 1e9, false), ("four", .int32(4), nil, false),
-            ("Shard-01", .string("shard-01"), nil, true), ("true", .bool(true), nil, true),
-            ("false", .bool(true), nil, false),
-        ] as [(String, BSONValue, Double?, Bool)])
-    func values(text: String, right: BSONValue, within: Double?, same: Bool) {
-        #expect(Answers.matches(text, right, within: within) == same)
+            ("4", .int32(4), true), ("4.0", .int32(4), true), ("5", .int32(4), false), (" 3e2 ", .int64(300), true),
+            ("nan", .double(1), false), ("inf", .double(1), false), ("four", .int32(4), false),
+            ("Shard-01", .string("shard-01"), true), ("true", .bool(true), true), ("false", .bool(true), false),
+        ] as [(String, BSONValue, Bool)])
+    func values(text: String, right: BSONValue, same: Bool) {
+        #expect(Answers.matches(text, right) == same)
     }
 
     @Test(

@@ -25,9 +25,8 @@ struct AnswerFeedbackTests {
         try Session(lab, identity: SessionIdentity(lab: "sample/sample", learner: "ann"))
     }
 
-    private static func outcome(of text: String, in lab: Lab, behaviour: Int = Behaviour.current) throws -> String {
+    private static func outcome(of text: String, in lab: Lab) throws -> String {
         var session = try session(lab)
-        session.rules.behaviour = behaviour
         guard case .answered(_, let right, _)? = session.type(.answer(1, text)).first else {
             #expect(session.value(ofQuiz: 1) == 4)
             return "free"
@@ -87,7 +86,6 @@ struct AnswerFeedbackTests {
             let lab = try Self.lab("\(keys)answer: \(answer)", language: language)
             #expect(try Self.outcome(of: meant, in: lab) == "free")
             #expect(try Self.outcome(of: wrong, in: lab) == otherwise)
-            #expect(try Self.outcome(of: meant, in: lab, behaviour: 15) == otherwise)
         }
     }
 

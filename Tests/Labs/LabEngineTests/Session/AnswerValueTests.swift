@@ -56,9 +56,6 @@ struct AnswerValueTests {
         #expect(session.value(ofQuiz: 1) == 4)
         session = try Self.session(blocks.replacing("36.4", with: "0.5"))
         #expect(session.type(.answer(1, "0.364")).refusals.isEmpty)
-        session = try Self.session(blocks)
-        session.rules.behaviour = 14
-        #expect(session.type(.answer(1, "0.364")).refusals.isEmpty)
         #expect(!QuestionUnits(question: "At 80 % load, how many servers are busy?").asksForPercentage)
     }
 
@@ -113,14 +110,6 @@ struct AnswerValueTests {
         var session = try Self.session("```fill a.ini points=4\nkey={{{ a: 1 } | the key}}\nuser={{main | who}}\n```")
         session.type(.fill(1, "{a:1}"), .fill(2, user), .check)
         #expect(session.points == points)
-    }
-
-    @Test("Answers that were given in 0.4.0 keep their points")
-    func released() throws {
-        var session = try Self.session(Self.quiz("text: M30"))
-        session.rules = InputRules(behaviour: 13)
-        session.type(.answer(1, "'M30'"), .answer(1, "M30"), .check)
-        #expect(session.points == 2)
     }
 
     @Test(

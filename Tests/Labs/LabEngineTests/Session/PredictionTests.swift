@@ -102,15 +102,6 @@ struct PredictionTests {
         #expect(result.explanations.joined().contains("commands alone") == hasNote)
     }
 
-    @Test func earlierBehavioursGradeAChoiceAtOnce() throws {
-        var session = try start(Self.choice, points: 4)
-        session.rules = InputRules(behaviour: 13)
-        #expect(session.type(.answer(1, "2")) == [.answered(quiz: 1, right: false, why: ["Both stay."])])
-        session.rules = InputRules()
-        session.type(.answer(1, "1"), .runShown(1), second, .check)
-        #expect(session.points == 6)
-    }
-
     @Test(arguments: [
         ("when: db.items.countDocuments() < 5", "already true"), ("when: db.items.countDocuments() > 5", "`when`"),
         ("after: wait(1)", "`after`"), ("explain: It is {{= db.items.findOne().x}}.", "has no value"),

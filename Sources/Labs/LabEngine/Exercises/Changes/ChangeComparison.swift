@@ -124,7 +124,7 @@ struct ChangeComparison {
 
     private func hasSameTypes(at target: DataChange.Target) -> Bool {
         let (own, other) = (edits(of: actual, at: target), edits(of: expected, at: target))
-        guard options.interpretsChanges, target.subject == .document, own != other else { return true }
+        guard target.subject == .document, own != other else { return true }
         return NumberConversions(actual: own, expected: other, ignored: options.ignored).areMade
     }
 
@@ -136,7 +136,7 @@ struct ChangeComparison {
         if own == other { return true }
         let shared = Set(own.map(\.old)).intersection(other.map(\.old))
         func list(_ rows: [BSONDocument?]) -> BSONValue {
-            let isDefinition = options.interpretsChanges && target.subject != .document
+            let isDefinition = target.subject != .document
             return Self.list(isDefinition ? rows.map { $0.map(DefinitionForm.canonical) } : rows)
         }
         let left = list(own.map(\.new) + other.map(\.old).filter { !shared.contains($0) })

@@ -43,7 +43,8 @@ struct ProbeSpecification: Sendable, Hashable {
 extension Platform {
     func probeSpecification(_ options: Options) throws(CommandError) -> ProbeSpecification {
         let name = try options.required("name")
-        guard !regions.probes.contains(where: { $0.specification.name == name && now < $0.ends }) else {
+        let namesakes = regions.probes.filter { $0.specification.name == name }
+        guard namesakes.allSatisfy({ rules.reusesProbeNames && now >= $0.ends }) else {
             throw Names.inUse("probe", name)
         }
         let reads = try options.number("reads") ?? 0
