@@ -153,7 +153,7 @@ extension CommandLineTests {
             #expect(
                 inTime.output.hasSuffix("Deadline: 2026-09-28 08:01:00 UTC (time zone +02:00).\n"),
                 "\(inTime.output)")
-            let late = try shardlab("verify", "ann.submission", "--due", "2026-09-28 08:00:59Z", "--csv", "points.csv")
+            let late = try shardlab("verify", "ann.submission", "--due", "2026-09-28 07:59:59Z", "--csv", "points.csv")
             #expect(late.output.contains("08:01:00 UTC. All points were reached after the deadline, so none count.\n"))
             #expect(try shardlab.read("points.csv") == "learner,sample/shop\nann,0\n")
             #expect(

@@ -94,7 +94,7 @@ extension CommandLineTests {
             ])
             try shardlab.write(Self.canvas, to: "list.csv")
             let result = try shardlab("verify", "in", "--csv", "new.csv", "--class-list", "list.csv")
-            #expect(result.status == 0, "\(result.error)")
+            #expect(result.status == 1, "\(result.error)")
             #expect(try shardlab.read("new.csv") == Self.expected)
             for remark in [
                 "Skipped, not on the roster: Eve (in/3.submission).\n",

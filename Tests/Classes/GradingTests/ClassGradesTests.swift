@@ -132,6 +132,14 @@ import Testing
         #expect(try lenient.grade()?.work?.points == 3)
     }
 
+    @Test func anUploadCountsTasksThatWereDoneByTheDueDate() throws {
+        let home = try Classroom()
+        try home.play(person.learner, Array(Classroom.solved.dropLast()))
+        try classes.setAssignments(["t/base": monday], of: labClass.id)
+        try classes.setDecision(true, of: upload(home.prepare(person.learner).text))
+        #expect(try grade()?.work?.uncheckedPoints == 3)
+    }
+
     @Test func oneAttemptCountsForNeitherOfTwoLearnersUntilOneFileIsExcluded() throws {
         let home = try Classroom()
         try home.play(SessionIdentity.unnamed)

@@ -26,7 +26,7 @@ struct DataFolderTests {
 
     private func verify(_ source: any WorkSource, due: [String] = []) throws -> VerifiedBatch {
         let grader = Grader.inProcess(GradingEditions(library: room.library))
-        return try source.verify(with: grader, deadlines: try Deadlines(due: due), lab: nil) { _ in }
+        return try source.verify(with: grader, by: VerifyRules(deadlines: try Deadlines(due: due))) { _ in }
     }
 
     private func csv(due: [String] = []) throws -> String {
@@ -104,11 +104,11 @@ struct DataFolderTests {
         #expect(try verify(source(className: "evening")).results.map(\.verification.learner) == ["Bo"])
     }
 
-    @Test("Submissions inside a data folder are still what is read, unless the progress file is named")
+    @Test("Submissions inside a data folder are read with its store, unless the progress file is named")
     func submissions() throws {
-        try room.write(room.prepare("Ann").text, to: "data/in/ann.submission")
-        #expect(try verify(source()).results.count == 1)
-        #expect(try source().remarks.count == 1)
+        try room.write(room.prepare("Ann").text, to: "data/in/ann.jsonl")
+        #expect(try verify(source()).results.count == 3)
+        #expect(try verify(source()).strays.isEmpty)
         #expect(try verify(source("data/progress.sqlite")).results.count == 2)
     }
 }

@@ -61,7 +61,7 @@ struct OpenStepTests {
         _ = try classes.askForHelp(question, by: eve, in: classID, clock: now)
         let source = try WorkSources.open([room.path("data")], className: nil, library: room.library)
         let grader = Grader.inProcess(GradingEditions(library: room.library))
-        let batch = try source.verify(with: grader, deadlines: try Deadlines(due: []), lab: nil) { _ in }
+        let batch = try source.verify(with: grader, by: VerifyRules()) { _ in }
         let lines = ClassReportText(report: ClassReport(batch.results), surface: .plain).lines
         #expect(lines[0] == "3 learners, 1 lab, 2 stuck.")
         #expect(lines.contains("eve, t/base, step 1: asks for help, 1 input"))

@@ -134,9 +134,20 @@ def test_a_claim_counts_only_if_it_is_accepted(program):
     for source, name in ("ann.submission", "ann.submission"), ("data", "Ann"):
         doubted = program.run("verify", source, "--csv", "-")
         assert (doubted.returncode, "Ann" in doubted.stdout) == (1, False)
-        assert "step 1 claims 4 points, but its replay earns 2 and does not pass" in doubted.stderr
+        assert "Step 1 claims 4 points, but its replay earns 2 and does not pass" in doubted.stderr
         assert f"--accept {name}" in doubted.stderr
         assert "Ann,4" in program.output("verify", source, "--csv", "-", "--accept", name)
+
+
+def test_a_step_that_was_earned_again_after_the_deadline_is_unconfirmed(program):
+    record(program, [FIRST, SECOND, ":check"], BREAK_FIRST, "--learner", "Ann")
+    with closing(sqlite3.connect(program.folder / "data/progress.sqlite")) as db, db:
+        db.execute("UPDATE line SET json = json_set(json, '$.clock', 1000)")
+    play(program, [FIRST, ":check"], "--learner", "Ann", "--data-dir", "data")
+    verify = ["verify", "data", "--csv", "-"]
+    assert "Ann,4" in program.output(*verify)
+    assert program.run(*verify, "--due", "2020-01-01").returncode == 1
+    assert "Ann,4" in program.output(*verify, "--due", "2020-01-01", "--accept", "Ann")
 
 
 def test_an_edited_file_has_no_points_before_it_earned_them(program):

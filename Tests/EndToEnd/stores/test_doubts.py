@@ -79,6 +79,7 @@ def test_namesakes_in_an_archive_of_moodle_are_two_people(program):
     assert (code, sorted(written.values())) == (0, ["0", "4"])
     for roster in MOODLE, MOODLE + "Alex,Kim,kim2@example.org\n":
         assert grades(program, "in", roster=roster)[:2] == (1, {})
+    assert grades(program, "in", "--match", "Alex Kim=kim1@example.org", roster=roster)[:2] == (1, {})
     matches = ["--match", f"{first}=kim1@example.org", "--match", f"{second}=kim2@example.org"]
     assert grades(program, "in", *matches, roster=roster)[0] == 0
 

@@ -72,7 +72,7 @@ extension ClassStore {
             try db.execute(
                 sql: """
                     UPDATE attempt_check SET is_pending = FALSE, fingerprint = ?,
-                        verified_points = CASE WHEN problem IS NULL THEN points ELSE verified_points END,
+                        verified_points = COALESCE(CASE WHEN problem IS NULL THEN points END, verified_points),
                         inputs = ?, points = ?, problem = ?
                     WHERE class = ? AND attempt = ?
                     """,

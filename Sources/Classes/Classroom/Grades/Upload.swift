@@ -50,7 +50,7 @@ package struct Upload: Sendable, Hashable {
 
     /// Why its points cannot be trusted without a decision; nil if they can.
     package func doubt(in schedule: Schedule) -> String? {
-        if isCopy { return "Another learner has handed in the same attempt." }
+        if isCopy { return "Somebody else handed in the same attempt." }
         switch result?.doubt {
         case .unconfirmed: return result?.problem
         case .clock where result?.lab.flatMap({ schedule.deadline(of: $0, for: person ?? 0) }) != nil:
@@ -80,12 +80,14 @@ package struct UploadResult: Sendable, Hashable, Codable {
         package let mode: Mode?
         package let written: WrittenWork?
         package let labCase: String?
+        /// Its points with the tasks that were done but not checked, at the due date that applied to its last replay.
+        package let unchecked: Activity.Reached?
 
         package init(
             maxPoints: Int, passedSteps: Int, history: [Activity.Reached], isFromHome: Bool, mode: Mode? = nil,
-            written: WrittenWork? = nil, labCase: String? = nil
+            written: WrittenWork? = nil, labCase: String? = nil, unchecked: Activity.Reached? = nil
         ) {
-            self.labCase = labCase
+            (self.labCase, self.unchecked) = (labCase, unchecked)
             (self.maxPoints, self.passedSteps, self.written) = (maxPoints, passedSteps, written)
             (self.history, self.isFromHome, self.mode) = (history, isFromHome, mode)
         }

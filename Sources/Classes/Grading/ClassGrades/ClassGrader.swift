@@ -103,6 +103,7 @@ package struct ClassGrader: Sendable {
                     source: .upload(upload.id), history: attempt.history, passedSteps: attempt.passedSteps,
                     maxPoints: attempt.maxPoints, isFromHome: attempt.isFromHome, state: VerificationState(result),
                     labCase: attempt.labCase)
+                candidate.uncheckedHistory = attempt.unchecked.map { [$0] } ?? []
                 candidate.addAnswers(attempt.written, of: upload)
                 candidates.append((candidate, untimed))
             }
@@ -129,6 +130,9 @@ package struct ClassGrader: Sendable {
                 if caps != nil {
                     grade.cappedPoints = max(
                         grade.cappedPoints, work.status.points - (candidate.history.last?.points ?? 0))
+                }
+                if let verified = candidate.verifiedPoints, work.status.points > verified {
+                    grade.omissions.append(.attempt(work.attempt.id, .modifiedCopy))
                 }
                 candidates.append(
                     (candidate, reason == nil ? grade.cutoffs : untimed.ending(at: work.cutoff, due: work.dueCutoff)))
@@ -171,10 +175,7 @@ package struct ClassGrader: Sendable {
         var candidate = GradeCandidate(work, in: try rules.playedLab(header), state: state)
         if try rules.isKnownEdition(header) || state == .verified { return candidate }
         guard let verified = check?.verifiedPoints else { return nil }
-        candidate.history = candidate.history.map {
-            Activity.Reached(clock: $0.clock, points: min($0.points, verified))
-        }
-        candidate.uncheckedHistory = []
+        candidate.limit(toVerified: verified)
         return candidate
     }
 

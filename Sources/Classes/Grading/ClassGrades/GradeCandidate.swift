@@ -22,6 +22,13 @@ struct GradeCandidate {
     var answers: [WrittenAnswer] = []
     /// See `MemberAttempt.sharedAnswers`.
     var usesSharedAnswers = false
+    /// Set if no more points than these count.
+    var verifiedPoints: Int?
+
+    mutating func limit(toVerified points: Int) {
+        history = history.map { Activity.Reached(clock: $0.clock, points: min($0.points, points)) }
+        (uncheckedHistory, verifiedPoints) = ([], points)
+    }
 
     /// - Parameter ended: When the class ended. Nothing changes after that.
     func work(

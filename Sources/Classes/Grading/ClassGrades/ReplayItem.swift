@@ -72,7 +72,7 @@ extension Grader {
         map(items, progress: progress) { item, grade in
             var file = item.file(in: classes)
             // The class counts these points already.
-            (file.isAccepted, file.isInClass) = (true, true)
+            (file.isAcceptedByStaff, file.isInClass) = (true, true)
             return grade(file)
         }
     }

@@ -32,7 +32,7 @@ struct UploadMatching: Sendable {
 
         var names = try classes.progress.formerNames(inClass: labClass.id)
         let uploads = try classes.uploads(in: labClass.id)
-        namesakes = Uploader.namesakes(among: uploads.compactMap { Uploader(path: $0.fileName) })
+        namesakes = Uploader.namesakes(among: uploads.map { (Uploader(path: $0.fileName), String($0.uploaded)) })
         for upload in uploads {
             if let person = upload.person, let name = upload.result?.learner { names[person, default: []].append(name) }
         }

@@ -1,9 +1,10 @@
 import Classroom
 import LabEngine
 import LabFormat
+import Storage
 
 extension UploadResult {
-    init(_ file: VerifiedFile, in labClass: LabClass) {
+    init(_ file: VerifiedFile, in labClass: LabClass, checkedAt due: Int64?) {
         let best = file.verification
         self.init(problem: best.cause, learner: best.learner.map(Self.shortened), lab: best.lab.map(Self.shortened))
         guard best.accepted, let activity = best.activity else { return }
@@ -13,7 +14,7 @@ extension UploadResult {
                 maxPoints: attempt.of ?? 0, passedSteps: attempt.steps?.count { $0.passed } ?? 0,
                 history: attempt.activity?.history ?? [],
                 isFromHome: !attempt.wasStarted(in: labClass), mode: attempt.mode.flatMap(Mode.init),
-                written: attempt.written, labCase: attempt.labCase)
+                written: attempt.written, labCase: attempt.labCase, unchecked: due.flatMap(attempt.unchecked))
         }
         help = ([HelpTaken(mode: best.mode ?? "", attempt: best.attempt, activity)] + (file.otherHelp ?? []))
             .filter { !$0.isEmpty }
@@ -35,6 +36,12 @@ extension UploadResult {
 extension Verification {
     /// The name in the journal, on which the seed depends.
     var recordedLearner: String { recordedAs ?? learner ?? "" }
+
+    /// The points that a check at the due date would have led to; nil if it would have added none.
+    fileprivate func unchecked(at due: Int64) -> Activity.Reached? {
+        guard let uncheckedPoints, uncheckedPoints > 0 else { return nil }
+        return Activity.Reached(clock: min(due, lastInput ?? due), points: score(deadline: due).points)
+    }
 
     /// A retake can add a suffix to the salt.
     func wasStarted(in labClass: LabClass) -> Bool {

@@ -143,20 +143,33 @@ struct StoredClass: WorkSource {
         for (index, row) in gradebook.rows.enumerated() {
             for result in doubtful[row.name] ?? [] { gradebook.rows[index].scores[result.lab] = nil }
         }
-        let remarks = Self.remarks(on: grades, batch) + addOutsiders(of: batch, to: &gradebook)
+        let keys = try options.rosterKeys(in: roster)
+        let remarks =
+            Self.remarks(on: grades, batch) + addOutsiders(of: batch, to: &gradebook, roster: roster, keys: keys)
         return try GradebookExport(gradebook, remarks: remarks, roster: roster, options: options)
     }
 
     /// Adds the grades of people who are not in the class, from files that were read beside it. Returns remarks.
-    private func addOutsiders(of batch: VerifiedBatch, to gradebook: inout Gradebook) -> [String] {
-        let members = Set(names.values.map(LearnerName.key))
-        let files = batch.results.filter { !$0.isInClass }
-        let isMembers = { (file: VerifiedFile) in members.contains(LearnerName.key(file.learner)) }
-        let others = SubmittedGrades(files.filter { !isMembers($0) })
-        gradebook.rows += others.gradebook.rows
-        gradebook.labs += others.gradebook.labs.filter { lab in !gradebook.labs.contains { $0.id == lab.id } }
-        return others.remarks
-            + remark("A member's file counts only if it is uploaded to the class", files.filter(isMembers).map(\.file))
+    private func addOutsiders(
+        of batch: VerifiedBatch, to gradebook: inout Gradebook, roster: Roster?, keys: [String: String]
+    ) -> [String] {
+        let files = SubmittedGrades(batch.results, rosterKeys: keys)
+        let matcher = roster.map(RosterMatcher.init)
+        let memberNames = Set(names.values.map(LearnerName.key))
+        let memberEntries = Set(matcher?.matches(of: gradebook.rows.map(\.person)).compactMap(\.entry) ?? [])
+        var skipped: [String] = []
+        for row in files.gradebook.rows {
+            let entry = matcher?.match(row.person).entry
+            if memberNames.contains(LearnerName.key(row.name)) || entry.map(memberEntries.contains) == true {
+                skipped.append(row.id)
+            } else {
+                gradebook.rows.append(row)
+            }
+        }
+        gradebook.labs += files.gradebook.labs.filter { lab in
+            !gradebook.labs.contains { $0.id == lab.id } && gradebook.rows.contains { $0.scores[lab.id] != nil }
+        }
+        return files.remarks + remark("A member's file counts only if it is uploaded to the class", skipped)
     }
 
     private static func remarks(on grades: ClassGrades, _ batch: VerifiedBatch) -> [String] {

@@ -17,10 +17,12 @@ package struct SubmittedFile: Codable, Sendable, Hashable {
     var content: Content?
     /// The replay also runs a check at the deadline.
     var deadlines: Deadlines?
+    /// Like `deadlines`, for an upload.
+    var dueInClass: Int64?
     /// The name that extensions refer to, if it is not the one in the work.
     var owner: String?
-    /// Whether staff have accepted it, so that it counts with the points that it claims even if there is a doubt.
-    var isAccepted: Bool = false
+    /// Whether it counts with the points that it claims even if there is a doubt.
+    var isAcceptedByStaff: Bool = false
     /// Whether a class has stored it. The class then decides which editions count.
     var isInClass: Bool = false
 
@@ -42,7 +44,7 @@ package struct SubmittedFile: Codable, Sendable, Hashable {
     func applying(_ rules: VerifyRules, owner: String? = nil) -> SubmittedFile {
         var file = self
         (file.deadlines, file.owner) = (rules.deadlines, owner)
-        file.isAccepted = rules.accepts(owner ?? name)
+        file.isAcceptedByStaff = rules.accepts(owner ?? name)
         return file
     }
 

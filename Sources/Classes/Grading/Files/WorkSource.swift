@@ -54,13 +54,9 @@ package enum WorkSources {
         let stores = try folders.map { try open(.folder($0), className: className, library: library) }
         let classes = stores.filter { $0 is StoredClass }
         guard classes.count <= 1 else { throw PlainError("Several data folders have a class. Pass one at a time.") }
-        let files = try paths.flatMap { path -> [SubmittedFile] in
-            guard dataFolder(at: path) != nil else { return try SubmittedFile.find([path]) }
-            // A data folder also has the store's own files, and packs.
-            return try SubmittedFile.find([path]).filter { $0.name.hasSuffix(".submission") }
-        }
-        return CombinedSources(
-            sources: classes + stores.filter { !($0 is StoredClass) } + [SubmittedFiles(inputs: files)])
+        let given = SubmittedFiles(inputs: try SubmittedFile.find(paths.filter { dataFolder(at: $0) == nil }))
+        let inFolders = try paths.filter(folders.contains).map(SubmittedFiles.init(dataFolder:))
+        return CombinedSources(sources: classes + stores.filter { !($0 is StoredClass) } + [given] + inFolders)
     }
 
     package static func open(_ location: StoreLocation, className: String?, library: LabSearchPath) throws
@@ -85,7 +81,7 @@ package enum WorkSources {
         return folder.isEmpty ? "." : folder
     }
 
-    static func progressFile(in folder: String) -> String {
+    fileprivate static func progressFile(in folder: String) -> String {
         (folder as NSString).appendingPathComponent(DataStore.fileName)
     }
 
@@ -112,11 +108,23 @@ package enum WorkSources {
 /// Submissions in files, folders and archives.
 private struct SubmittedFiles: WorkSource {
     let inputs: [SubmittedFile]
+    var listsStrays: Bool = true
 
     var count: Int { inputs.count }
     var remarks: [String] { [] }
 
     func verify(with grader: Grader, by rules: VerifyRules, progress: @Sendable (Int) -> Void) -> VerifiedBatch {
-        VerifiedBatch(grader.grade(inputs.map { $0.applying(rules) }, progress: progress), rules: rules)
+        var batch = VerifiedBatch(grader.grade(inputs.map { $0.applying(rules) }, progress: progress), rules: rules)
+        if !listsStrays { batch.strays = [] }
+        return batch
+    }
+}
+
+extension SubmittedFiles {
+    /// The files beside the store and its packs.
+    init(dataFolder folder: String) throws {
+        let own = [WorkSources.progressFile(in: folder), (folder as NSString).appendingPathComponent("packs") + "/"]
+        let files = try SubmittedFile.find([folder]).filter { file in !own.contains(where: file.path.hasPrefix) }
+        self.init(inputs: files, listsStrays: false)
     }
 }

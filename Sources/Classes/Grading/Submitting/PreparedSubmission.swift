@@ -129,7 +129,10 @@ private struct ReplayedAttempt {
     ) throws {
         let (header, lines) = (attempt.header, attempt.lines)
         texts = try store.texts(logic: header.logic)
-        let known = editions.editions(header).first { $0.logic == header.logic || $0.edition.replays(header, lines) }
+        let played = texts
+        let known = editions.editions(header).first { known in
+            known.logic == header.logic || known.edition.grades(like: played?.edition, header, lines)
+        }
         isOtherEdition = known == nil
         guard let edition = known?.edition ?? texts?.edition else {
             throw PlainError(AttemptError.logicLost(lab: header.lab).description)

@@ -66,7 +66,7 @@ package enum Grader: Sendable {
         }
         return { file in
             var result = replay(file)
-            (result.isAccepted, result.isInClass) = (file.isAccepted, file.isInClass)
+            (result.isAcceptedByStaff, result.isInClass) = (file.isAcceptedByStaff, file.isInClass)
             return result
         }
     }

@@ -1,4 +1,5 @@
 import LabEngine
+import LabLibrary
 package import SystemIO
 
 /// Finds the work whose grade only staff can decide. `verify` writes no such grade.
@@ -8,7 +9,7 @@ extension VerifiedBatch {
         let matches = roster.map { RosterMatching($0, people: submitters.map(\.person)).matches }
         let entries = submitters.indices.map { matches?[$0].entry?.key }
         doubtCopies(among: submitters, entries: entries)
-        doubtNamesakes(among: submitters, entries: entries)
+        if roster != nil { doubtNamesakes(among: submitters) }
         for index in results.indices where results[index].hasUnreliableClock && results[index].due != nil {
             doubt(index, because: "The deadline cannot be applied, because its times are unreliable.")
         }
@@ -21,7 +22,8 @@ extension VerifiedBatch {
     private mutating func doubtCopies(among submitters: [Submitter], entries: [String?]) {
         var copies: [String: [(file: Int, submitter: Int)]] = [:]
         for (number, submitter) in submitters.enumerated() {
-            for index in submitter.indices {
+            // A store knows who owns named work, even after a learner was renamed.
+            for index in submitter.indices where !results[index].isStored || results[index].wasUnnamed {
                 for origin in results[index].attempts.compactMap(\.origin) {
                     copies[origin, default: []].append((index, number))
                 }
@@ -39,17 +41,19 @@ extension VerifiedBatch {
         }
     }
 
-    /// A platform's archive can show that two people have a name that the roster has once.
-    private mutating func doubtNamesakes(among submitters: [Submitter], entries: [String?]) {
-        let namesakes = Uploader.namesakes(among: submitters.compactMap(\.uploader))
-        for (submitter, entry) in zip(submitters, entries) where entry != nil && submitter.rosterKey == nil {
-            guard submitter.uploader?.isAmong(namesakes) == true else { continue }
-            for index in submitter.indices { doubt(index, because: "Two people with this name have uploaded files.") }
+    /// Neither a name nor the roster tells which of two uploaders with one name is which.
+    private mutating func doubtNamesakes(among submitters: [Submitter]) {
+        for submitter in submitters where submitter.hasNamesake && submitter.rosterKey == nil {
+            for index in submitter.indices {
+                doubt(
+                    index, because: "Two people with this name have uploaded files.",
+                    option: "--match \(RunCall.quoted(results[index].file + "=ID"))")
+            }
         }
     }
 
-    private mutating func doubt(_ index: Int, because reason: String) {
-        guard !results[index].isAccepted, !results[index].isInClass else { return }
-        results[index].addDoubt(reason)
+    private mutating func doubt(_ index: Int, because reason: String, option: String? = nil) {
+        guard !results[index].isAcceptedByStaff, !results[index].isInClass else { return }
+        results[index].addDoubt(reason, option: option)
     }
 }

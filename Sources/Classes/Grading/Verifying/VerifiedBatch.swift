@@ -5,7 +5,7 @@ import Wording
 package struct VerifiedBatch {
     package internal(set) var results: [VerifiedFile]
     /// Other files that were found beside the submissions.
-    package private(set) var strays: [String]
+    package internal(set) var strays: [String]
     let rules: VerifyRules
     /// Nil unless the work is that of a class.
     package internal(set) var grades: [ReportedGrade]?
@@ -33,7 +33,11 @@ package struct VerifiedBatch {
     }
 
     /// The work that is refused, or that waits for a decision.
-    package var ungraded: [VerifiedFile] { results.filter { !$0.verification.accepted || $0.doubt != nil } }
+    package var ungraded: [VerifiedFile] {
+        results.filter { file in
+            file.doubt != nil || !file.verification.accepted && !(file.isInClass && rules.accepts(file.learner))
+        }
+    }
 
     /// Skipped files, signs of copying, and how the deadlines were understood.
     package var remarks: [String] {

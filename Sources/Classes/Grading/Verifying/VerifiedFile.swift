@@ -26,7 +26,7 @@ package struct VerifiedFile: Codable, Sendable {
     /// Why it gets no grade until staff decide, and the option that decides it.
     private(set) var doubt: String?
     /// See `SubmittedFile`.
-    var isAccepted: Bool = false
+    var isAcceptedByStaff: Bool = false
     var isInClass: Bool = false
     /// Whether it was read from a store, where `--accept` takes the learner's name.
     var isStored: Bool = false
@@ -82,8 +82,9 @@ package struct VerifiedFile: Codable, Sendable {
     private mutating func grade(_ submission: Submission, in file: SubmittedFile, _ editions: GradingEditions) {
         let now = Int64(Date().timeIntervalSince1970)
         // As in a class, tasks that were not checked count only once the deadline has passed.
-        let due = file.deadlines?.deadline(of: submission.header.lab, for: file.owner ?? submission.learner)
+        let passed = file.deadlines?.deadline(of: submission.header.lab, for: file.owner ?? submission.learner)
             .flatMap { $0 < now ? $0 : nil }
+        let due = passed ?? file.dueInClass
         let find = { (header: JournalHeader) in
             file.isInClass
                 ? AnySequence(editions.editions(header)) : AnySequence(editions.editions(forSubmitted: header))
@@ -91,7 +92,7 @@ package struct VerifiedFile: Codable, Sendable {
         var finder = OpenStepFinder(submission.lines)
         var recorder = FingerprintRecorder()
         var title: String?
-        let grading = Grading(submission, checkingAt: due, acceptsClaim: file.isAccepted, find: find) {
+        let grading = Grading(submission, checkingAt: due, acceptsClaim: file.isAcceptedByStaff, find: find) {
             session, event in
             finder.watch(session, event)
             recorder.watch(session, event)
@@ -105,7 +106,7 @@ package struct VerifiedFile: Codable, Sendable {
         if !submission.otherHelp.isEmpty { otherHelp = submission.otherHelp }
         guard !submission.otherAttempts.isEmpty else { return }
         otherAttempts = submission.otherAttempts.map { text in
-            let other = Grading(Array(text.utf8), checkingAt: due, acceptsClaim: file.isAccepted, find: find)
+            let other = Grading(Array(text.utf8), checkingAt: due, acceptsClaim: file.isAcceptedByStaff, find: find)
                 .verification
             let isOwn = other.learner == submission.learner && other.lab == submission.header.lab
             return isOwn || !other.accepted ? other : .refused("It belongs to another learner or lab.")
@@ -139,6 +140,7 @@ package struct VerifiedFile: Codable, Sendable {
 
     var learner: String { verification.learner ?? "" }
     var lab: String { verification.lab ?? "" }
+    var wasUnnamed: Bool { verification.recordedLearner == SessionIdentity.unnamed }
 
     /// The accepted attempts, the best one first.
     var attempts: [Verification] { ([verification] + (otherAttempts ?? [])).filter(\.accepted) }
@@ -151,8 +153,9 @@ package struct VerifiedFile: Codable, Sendable {
         return ([verification] + others).contains { $0.unconfirmed != nil && !$0.accepted }
     }
 
-    mutating func addDoubt(_ reason: String) {
-        doubt = doubt ?? "\(reason) To count it, pass --accept \(RunCall.quoted(isStored ? learner : file))."
+    mutating func addDoubt(_ reason: String, option: String? = nil) {
+        let option = option ?? "--accept \(RunCall.quoted(isStored ? learner : file))"
+        doubt = doubt ?? "\(reason) To count it, pass \(option)."
     }
 
     /// The attempt in the file that counts.
@@ -180,7 +183,7 @@ package struct VerifiedFile: Codable, Sendable {
 }
 
 extension [VerifiedFile] {
-    /// The most that one of the files leaves out.
+    /// The most written points that one of the files has.
     var writtenPoints: WrittenPoints? { compactMap { WrittenPoints(of: $0.verification) }.max { $0.count < $1.count } }
 }
 
@@ -188,13 +191,16 @@ extension Verification {
     /// What a grade is out of, which includes the written answers.
     var maxPoints: Int { (of ?? 0) + (WrittenPoints(of: self)?.count ?? 0) }
 
-    /// The same for all copies of an attempt, under whichever name they are handed in. Nil if its inputs have no times.
+    /// The same for all copies of an attempt, under whichever name they are handed in. Nil if the times of its inputs
+    /// are missing or may be equal by chance.
     var origin: String? {
-        guard let activity, activity.began != nil else { return nil }
+        guard let activity, activity.began != nil, inputs ?? 0 >= Activity.minTimedInputs || points ?? 0 > 0 else {
+            return nil
+        }
         return "\(lab ?? "") \(activity.startHash) \(SHA256Text.of(recordedLearner))"
     }
 
-    fileprivate func score(deadline: Int64?) -> AttemptScore {
+    func score(deadline: Int64?) -> AttemptScore {
         AttemptScore(
             history: activity?.history ?? [], passedSteps: steps?.count { $0.passed } ?? 0, deadline: deadline,
             unchecked: uncheckedPoints ?? 0)

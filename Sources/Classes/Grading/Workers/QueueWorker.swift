@@ -60,12 +60,17 @@ package final class QueueWorker {
         matchings[classID] = matching
         var file: SubmittedFile = ReplayItem.upload(upload).file(in: classes)
         // The claim is stored with its doubt, so that staff can accept it without another replay.
-        file.isAccepted = true
+        file.isAcceptedByStaff = true
         if file.content == nil { try checkStore { _ = try classes.content(of: upload) } }
-        let verified: VerifiedFile = grade(file)
-        return .upload(
-            UploadResult(verified, in: labClass), matching.person(of: verified.verification, fileName: upload.fileName),
-            verified.fingerprint)
+        var verified: VerifiedFile = grade(file)
+        let person = matching.person(of: verified.verification, fileName: upload.fileName)
+        // The due date depends on the lab and the learner, which only the first replay tells.
+        let due = try classes.schedule(of: labClass).deadline(of: verified.lab, for: upload.person ?? person ?? 0)
+        if let due, verified.attempts.contains(where: { $0.points != $0.of || $0.lastInput ?? due > due }) {
+            file.dueInClass = min(due, WallTime.now())
+            verified = grade(file)
+        }
+        return .upload(UploadResult(verified, in: labClass, checkedAt: file.dueInClass), person, verified.fingerprint)
     }
 
     /// Repeats a read that failed. Damaged work is refused, but an outage must leave it queued.

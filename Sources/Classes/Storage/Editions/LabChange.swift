@@ -31,7 +31,7 @@ extension LabEdition {
     /// Whether a journal's inputs lead to the recorded results in this edition, whichever it was made with.
     ///
     /// For lines that an earlier behaviour of the engine recorded, the results are the passed steps and the points.
-    package func replays(_ header: JournalHeader, _ lines: [JournalLine]) -> Bool {
+    fileprivate func replays(_ header: JournalHeader, _ lines: [JournalLine]) -> Bool {
         replay(header, lines)?.matchesRecord == true
     }
 

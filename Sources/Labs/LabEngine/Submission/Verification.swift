@@ -1,4 +1,5 @@
 import LabFormat
+import Wording
 
 /// The result of verifying a submission.
 package struct Verification: Sendable, Hashable, Codable {
@@ -68,7 +69,7 @@ extension Grading {
     /// Replays a file against the editions that `find` gives for its header, the preferred one first.
     ///
     /// The first edition in which it earns the claimed points is used. If there is none, the result is that of the
-    /// first edition. With `acceptsClaim`, unconfirmed work is accepted with the points that it claims.
+    /// first in which it is unconfirmed, or else of the first. With `acceptsClaim`, unconfirmed work is accepted with the points that it claims.
     package init<Editions: Sequence<GradingEdition>>(
         _ bytes: [UInt8], checkingAt deadline: Int64? = nil, acceptsClaim: Bool = false,
         find: (JournalHeader) -> Editions
@@ -108,7 +109,9 @@ extension Grading {
                 self.init(verification: verification, source: edition.source)
                 return
             }
-            if first == nil { (first, fallback) = (edition, verification) }
+            if first == nil || fallback.unconfirmed == nil && verification.unconfirmed != nil {
+                (first, fallback) = (edition, verification)
+            }
         }
         if let first, acceptsClaim, fallback.unconfirmed != nil {
             fallback = submission.verification(by: first, checkingAt: deadline, acceptsClaim: true, watch: watch)
@@ -150,6 +153,7 @@ extension Submission {
         // A draft keeps the time at which it was typed, even if it was committed after late inputs.
         let lastOnTime = deadline.flatMap { due in lines.last { !$0.input.isWrite && $0.clock ?? .min <= due } }
         var unchecked: Int?
+        var unconfirmedAtDeadline: [UnconfirmedStep] = []
         var session: Session
         let counting = { (session: Session) in acceptsClaim ? session.points : session.confirmedPoints }
         do {
@@ -160,7 +164,9 @@ extension Submission {
                 guard case .done(var line, _) = $1 else { return }
                 line.record.points = counting($0)
                 replayed.append(line)
-                if line.n == lastOnTime?.n { unchecked = $0.uncheckedPoints(given: $0.currentVerdicts) }
+                guard line.n == lastOnTime?.n else { return }
+                unchecked = $0.uncheckedPoints(given: $0.currentVerdicts)
+                unconfirmedAtDeadline = $0.unconfirmedSteps
             }
         } catch {
             guard case .otherLogic = error else { return .refused(error.description, self) }
@@ -177,7 +183,8 @@ extension Submission {
                 "It claims \(seal.points) of \(seal.of) points, and replays to \(session.confirmedPoints) of \(session.plan.points). Hand in the file as shardlab submit wrote it.",
                 self)
         }
-        let unconfirmed = session.unconfirmedSteps
+        // A step may have been earned again only after the deadline.
+        let unconfirmed = session.unconfirmedSteps.isEmpty ? unconfirmedAtDeadline : session.unconfirmedSteps
         var verification =
             unconfirmed.isEmpty || acceptsClaim
             ? result(session, lines: replayed, unchecked: unchecked)
@@ -189,7 +196,7 @@ extension Submission {
     private func reasonNotToConfirm(_ steps: [UnconfirmedStep], in graded: GradingEdition) -> String {
         let behaviour = Journal.behaviours(header, lines).last { $0 < Behaviour.current } ?? header.behaviour
         let edition = graded.logic == header.logic ? "" : " in another edition of the lab"
-        return "It was recorded by \(Release.name(withBehaviour: behaviour))\(edition), and \(steps.text)."
+        return "It was recorded by \(Release.name(withBehaviour: behaviour))\(edition). \(capitalised(steps.text))."
     }
 
     private func reasonInOtherEdition(_ graded: GradingEdition) -> String {

@@ -105,7 +105,7 @@ struct CarryingOverTests {
         #expect(!verification.accepted && verification.points == nil)
         #expect(
             verification.reason
-                == "It was recorded by shardlab 0.2.0, and step 1 claims 9 points, but its replay earns 4 and does not pass."
+                == "It was recorded by shardlab 0.2.0. Step 1 claims 9 points, but its replay earns 4 and does not pass."
         )
     }
 

@@ -65,9 +65,11 @@ struct InputList {
         let block = inputs.dropFirst(first).prefix(Self.blockSize)
         let dates = review.work.dates
         var rows: [Markup] = first > 0 ? [note("<a href=\"\(url: path(first))\">Earlier inputs</a>")] : []
-        if first == 0, review.replay.live.session.journal.header.behaviour < Behaviour.current {
+        if review.replay.live.session.journal.header.behaviour < Behaviour.current {
             rows.append(
-                note("Begun in an earlier release. The points are the recorded ones; the outputs were computed again."))
+                note(
+                    "Started in an earlier release. The points are the recorded ones; the outputs were computed again.")
+            )
         }
         var previous: ReviewedInput?
         for input in block where !isContinued(input, in: block) {
@@ -121,7 +123,7 @@ struct InputList {
     }
 
     private func verdicts(of input: ReviewedInput) -> Markup? {
-        let items: [Markup] = input.verdicts.map { "<li>\($0.holds ? "Held" : "Failed"): \($0.title)</li>" }
+        let items: [Markup] = input.verdicts.map { "<li>\($0.holds ? "Passed" : "Failed"): \($0.title)</li>" }
         return items.isEmpty ? nil : "<ul class=\"recorded\" role=\"list\">\(items)</ul>"
     }
 

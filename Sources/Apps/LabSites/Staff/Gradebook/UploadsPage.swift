@@ -70,11 +70,11 @@ struct UploadsPage {
               advance. Count individual files here, or all of them in
               <a href="\(url: address.path("settings"))">Settings</a>.</p>
             """
-        let isFromHome = rows.contains { $0.state == .fromHome && $0.upload.doubt(in: schedule) == nil }
+        let hasHomeWork = rows.contains { $0.state == .fromHome && $0.upload.doubt(in: schedule) == nil }
         let hasRefused = rows.contains { $0.state == .refused }
         return """
             <section class="card listing">
-              <header><h2 id="files">\(counted(uploads.count, "file"))</h2>\(if: membership.canGrade && hasRefused, clear)\(if: membership.canGrade && isFromHome, setting)</header>
+              <header><h2 id="files">\(counted(uploads.count, "file"))</h2>\(if: membership.canGrade && hasRefused, clear)\(if: membership.canGrade && hasHomeWork, setting)</header>
               <div class="sheet" tabindex="0" role="region" aria-labelledby="files"><table>
                 <thead><tr><th scope="col">File</th><th scope="col">Learner</th><th scope="col">Lab</th>
                   <th scope="col" class="number">Points</th><th scope="col">Status</th><td></td></tr></thead>

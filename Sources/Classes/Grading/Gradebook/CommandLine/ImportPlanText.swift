@@ -50,6 +50,7 @@ struct ImportPlanText {
 
     private var skipped: [String] {
         var (missing, ambiguous, examples) = ([String](), [String](), [String]())
+        let byName = Dictionary(grouping: plan.people) { NameWords.identifier($0.row.name) }
         for person in plan.people where !person.row.scores.isEmpty {
             switch person.match {
             case .missing, .dropped: missing.append(label(person.row))
@@ -58,7 +59,9 @@ struct ImportPlanText {
             case .chosen, .exact, .folded, .uploader, .excluded: continue
             }
             if let identifier = person.match.candidates.first?.identifiers.first {
-                examples.append(shellQuoted("\(person.row.name)=\(identifier)"))
+                // A name would match the files of both people.
+                let needsFile = person.row.uploader != nil && byName[NameWords.identifier(person.row.name)]?.count != 1
+                examples.append(shellQuoted("\(needsFile ? person.row.id : person.row.name)=\(identifier)"))
             }
         }
         let advice = "Match them manually with --match \(examples.first ?? "'NAME=ID'")."

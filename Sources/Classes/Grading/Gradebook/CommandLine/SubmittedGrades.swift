@@ -18,7 +18,9 @@ struct SubmittedGrades {
         let isUnnamed = { (file: VerifiedFile) in file.learner == SessionIdentity.unnamed }
         let people = Submitter.all(in: results, rosterKeys: rosterKeys)
         // A file that is not accepted belongs to no submitter, so only its name tells whose grade is in doubt.
-        let unconfirmed = Dictionary(grouping: results.filter { $0.doubt != nil && !$0.verification.accepted }) {
+        let unconfirmed = Dictionary(
+            grouping: results.filter { $0.doubt != nil && !$0.verification.accepted && !$0.isInClass }
+        ) {
             LearnerName.key($0.learner)
         }
         let rows = people.map { person in
@@ -40,7 +42,7 @@ struct SubmittedGrades {
     private static func writtenRemark(on lab: Gradebook.Lab, _ files: [VerifiedFile]) -> [String] {
         guard let written = files.filter({ $0.lab == lab.id }).writtenPoints else { return [] }
         return [
-            "The grades for \(lab.id) count its \(written.text) as zero. "
+            "The \(written.text) in \(lab.id) count as zero. "
                 + "To grade the answers, upload the files to a class server."
         ]
     }

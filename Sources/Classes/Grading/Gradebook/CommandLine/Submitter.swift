@@ -8,6 +8,8 @@ struct Submitter {
     let name: String
     let rosterKey: String?
     let uploader: Uploader?
+    /// Whether somebody else with the uploader's name has uploaded a file too.
+    let hasNamesake: Bool
 
     var person: RosterMatching.Person { .init(name: name, rosterKey: rosterKey, uploader: uploader) }
 
@@ -16,9 +18,11 @@ struct Submitter {
     /// - Parameter rosterKeys: By `NameWords.identifier` of a name or a file.
     static func all(in results: [VerifiedFile], rosterKeys: [String: String]) -> [Submitter] {
         let uploaders = results.map { Uploader(path: $0.file) }
-        let namesakes = Uploader.namesakes(among: uploaders.compactMap(\.self))
-        let keys = results.map {
-            rosterKeys[NameWords.identifier($0.file)] ?? rosterKeys[NameWords.identifier($0.learner)]
+        let namesakes = Uploader.namesakes(among: zip(uploaders, results).map { ($0, $1.lab) })
+        let hasNamesake = uploaders.map { $0?.isAmong(namesakes) == true }
+        let keys = zip(results, hasNamesake).map { file, hasNamesake in
+            let byName = hasNamesake ? nil : rosterKeys[NameWords.identifier(file.learner)]
+            return rosterKeys[NameWords.identifier(file.file)] ?? byName
         }
         let named = results.indices.filter { index in
             let file = results[index]
@@ -33,7 +37,7 @@ struct Submitter {
         return groups.map { indices in
             Submitter(
                 indices: indices, name: results[indices[0]].learner, rosterKey: keys[indices[0]],
-                uploader: indices.lazy.compactMap { uploaders[$0] }.first)
+                uploader: indices.lazy.compactMap { uploaders[$0] }.first, hasNamesake: hasNamesake[indices[0]])
         }
     }
 }

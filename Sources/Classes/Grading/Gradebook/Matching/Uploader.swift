@@ -29,9 +29,14 @@ package enum Uploader: Sendable, Hashable {
     }
 
     /// The names that several people have in one of Moodle's archives.
-    static func namesakes(among uploaders: [Uploader]) -> Set<String> {
+    ///
+    /// - Parameter files: Each has a key that is the same for all files of one assignment, because an archive's name
+    ///   may be used again.
+    static func namesakes(among files: [(uploader: Uploader?, assignment: String)]) -> Set<String> {
         var ids: [[String]: Set<String>] = [:]
-        for case .moodle(let name, let id, let archive) in uploaders { ids[[name, archive], default: []].insert(id) }
+        for case (.moodle(let name, let id, let archive)?, let assignment) in files {
+            ids[[name, archive, assignment], default: []].insert(id)
+        }
         return Set(ids.filter { $0.value.count > 1 }.map { $0.key[0] })
     }
 
