@@ -3,13 +3,13 @@ package import ShardCluster
 /// The rules of the cluster and the platform under which older work is replayed.
 package struct SimulationRules: Sendable, Hashable {
     private let behaviour: Int
-    /// Sample: 0.1.0, scale-up/overview.
+    /// Depends on the lab, whichever release recorded the input. Sample: 0.1.0, scale-up/overview.
     package let tierModel: TierModel
 
-    /// - Parameter checksSelfManagedTiers: Whether the lab's checks contain the cache sizes of behaviour 7.
+    /// - Parameter checksSelfManagedTiers: Whether the lab's checks contain the cache sizes of 0.1.0.
     package init(behaviour: Int = .max, checksSelfManagedTiers: Bool = false) {
         self.behaviour = behaviour
-        tierModel = behaviour <= 7 || behaviour >= 10 && checksSelfManagedTiers ? .selfManaged : .atlas
+        tierModel = checksSelfManagedTiers ? .selfManaged : .atlas
     }
 
     package var cluster: ClusterRules { ClusterRules(behaviour: behaviour) }

@@ -6,6 +6,7 @@ package struct ClusterRules: Sendable, Hashable {
     package init(behaviour: Int = .max) { self.behaviour = behaviour }
 
     /// Whether a write that waits for replication also takes the time to reach a primary in another region.
+    /// Sample: 0.2.0, typed/elastic-multi-region.
     package var countsTripToPrimary: Bool { behaviour >= 17 }
     /// Whether `--fork` needs `--logpath` or `--syslog`. Sample: 0.9.0, hosts/fork-without-log.
     var forkNeedsLog: Bool { behaviour >= 19 }

@@ -56,7 +56,7 @@ extension Cluster {
         resizeSharedOplog(on: shard, to: self[shard].replicaSet.members.compactMap(\.oplog?.sizeBytes).max() ?? bytes)
     }
 
-    mutating func resizeSharedOplog(on shard: ShardID, to bytes: Int64) {
+    private mutating func resizeSharedOplog(on shard: ShardID, to bytes: Int64) {
         shards[shard.slot].oplog.resize(to: bytes)
         for index in self[shard].branches.indices { shards[shard.slot].branches[index].oplog.resize(to: bytes) }
     }

@@ -206,25 +206,6 @@ struct CarryingOverTests {
         effects.lazy.compactMap { if case .output(let text, _) = $0 { text } else { nil } }.first
     }
 
-    /// The output of commands, replayed as lines of a behaviour, and then of the last one typed again.
-    private func outputs(of commands: [String], behaviour: Int) throws -> (replayed: String?, typed: String?) {
-        var old = try Shop.session()
-        old.type(commands.map(Input.command))
-        let (header, lines) = foreign(old, behaviour: behaviour)
-        var replayed: String?
-        var session = try Replay.session(Sample.lab(Shop.text), header: header, lines: lines) { _, event in
-            if case .done(_, let effects) = event { replayed = Self.output(effects) }
-        }
-        return (replayed, Self.output(session.type(.command(try #require(commands.last)))))
-    }
-
-    @Test("Lines of behaviour 7 see the tiers of 0.1.0; later lines see the current ones")
-    func tiers() throws {
-        let commands = ["cluster.tiers()[2].cacheGB + cluster.tiers()[2].diskIOPS"]
-        #expect(try outputs(of: commands, behaviour: 7) == ("123.5", "3002"))
-        #expect(try outputs(of: commands, behaviour: 9) == ("3002", "3002"))
-    }
-
     @Test("An undo to a state from before the replay does not bring the old rules back")
     func undoneReplay() throws {
         var old = try Shop.session()

@@ -24,7 +24,7 @@ extension Cluster {
         let isOnlyMetadata = options["metadata"]?.truthy == true
         var raw = BSONDocument()
         var documents = 0
-        let budget = StepBudget()
+        let budget = computesBulkReads ? StepBudget() : nil
         for shard in contactTargets(of: name, request) {
             guard let stored = self[shard].collections[name] else { continue }
             documents = max(documents, stored.count)

@@ -25,12 +25,6 @@ struct ConfigurationDocument {
         "writeConcernMajorityJournalDefault",
     ]
 
-    private static let settingsFields = [
-        "chainingAllowed", "heartbeatIntervalMillis", "heartbeatTimeoutSecs", "electionTimeoutMillis",
-        "catchUpTimeoutMillis", "catchUpTakeoverDelayMillis", "getLastErrorModes", "getLastErrorDefaults",
-        "replicaSetId",
-    ]
-
     /// - Parameter host: the host of the process that reads it, which `localhost` stands for.
     /// - Throws: InvalidReplicaSetConfig (93) with the parser's messages.
     init(_ document: BSONDocument, on host: String?, among servers: ServerRegistry) throws(CommandError) {
