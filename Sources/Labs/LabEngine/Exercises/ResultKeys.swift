@@ -39,9 +39,7 @@ struct ResultKeys {
             pending += value.array ?? value.document?.values ?? []
         }
         for number in all.sorted(by: { $0.double < $1.double }) {
-            if let last = numbers.last,
-                last.double == number.double || last.isClose(to: number)
-            {
+            if let last = numbers.last, last.double == number.double || last.isClose(to: number) {
                 if number.isInteger { numbers[numbers.count - 1] = number }
             } else {
                 numbers.append(number)

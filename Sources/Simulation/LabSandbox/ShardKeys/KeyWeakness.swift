@@ -41,9 +41,7 @@ extension KeyReport {
     mutating func findWeaknesses(in chunks: SampleChunks, of sample: KeySample) throws(CommandError) {
         checkFields(chunks)
         checkValues(chunks)
-        if let size = sample.options.sizeBytes, largestBytes == nil {
-            checkRareValues(chunks.ranking, sizeBytes: size)
-        }
+        if let size = sample.options.sizeBytes, largestBytes == nil { checkRareValues(chunks.ranking, sizeBytes: size) }
         for column in chunks.columns where column.isProse {
             add(
                 .freeText, "\(column.name) is free text",

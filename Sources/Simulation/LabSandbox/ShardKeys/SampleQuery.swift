@@ -154,9 +154,7 @@ struct SampleQuery {
             ranges.contains { $0.low < KeyString(low).afterPrefix && $0.high > KeyString(high) }
         }
         // A regular expression without a fixed prefix is limited only to strings.
-        if covers(.minKey, .maxKey) || covers("", "\u{10FFFF}") {
-            return (.all, bounds.count - 1)
-        }
+        if covers(.minKey, .maxKey) || covers("", "\u{10FFFF}") { return (.all, bounds.count - 1) }
         let chunks = zip(bounds, bounds.dropFirst()).count { low, high in
             ranges.contains { $0.low < high.key && low.key < $0.high }
         }

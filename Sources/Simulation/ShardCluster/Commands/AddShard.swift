@@ -39,9 +39,7 @@ extension Cluster {
     }
 
     func addShardArguments(_ request: CommandRequest) throws(CommandError) -> CommandArguments {
-        if request.document.contains("maxSize") {
-            throw .invalidOptions("addShard no longer supports maxSize field")
-        }
+        if request.document.contains("maxSize") { throw .invalidOptions("addShard no longer supports maxSize field") }
         return try CommandArguments(request, fields: ["name", "maxSize"])
     }
 

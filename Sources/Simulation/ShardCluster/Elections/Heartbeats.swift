@@ -22,9 +22,7 @@ extension Cluster {
     /// that where the regular ones would come too late.
     func contactInterval(_ settings: SetSettings) -> Micros {
         let margin: Micros = .milliseconds(100)
-        guard settings.electionTimeout < settings.heartbeatInterval + margin else {
-            return settings.heartbeatInterval
-        }
+        guard settings.electionTimeout < settings.heartbeatInterval + margin else { return settings.heartbeatInterval }
         return min(settings.heartbeatInterval, max(margin, settings.electionTimeout / 2))
     }
 

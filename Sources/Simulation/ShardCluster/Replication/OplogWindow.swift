@@ -34,8 +34,7 @@ extension Cluster {
         }
         guard tierUpdate?.isInProgress != true else { return false }
         if case .secondary = self[shard, member].role {
-            shards[shard.slot].replicaSet.markTooStale(
-                member, keepsFiles: servers.isInUse && rules.keepsStaleFiles)
+            shards[shard.slot].replicaSet.markTooStale(member, keepsFiles: servers.isInUse && rules.keepsStaleFiles)
             addToTimeline(.tooStale, .shard(shard), member)
         }
         return true

@@ -14,9 +14,7 @@ extension Cluster {
         guard servers.isInUse else { return }
         for member in self[set].members.indices where process(of: member, in: set) == nil {
             attachProcess(to: member, in: set)
-            if self[set, member].isDown, process(of: member, in: set) != nil {
-                restart(member, in: set)
-            }
+            if self[set, member].isDown, process(of: member, in: set) != nil { restart(member, in: set) }
         }
     }
 

@@ -77,8 +77,7 @@ package struct FindSnapshot: Sendable {
         let source = ReadSource(parts: parts, pattern: cluster.routingTable(of: namespace)?.pattern)
         let key = request.isOnRouter ? cluster.filteredKey(of: namespace, for: query.matcher) : nil
         return parts.map {
-            TrialPlanner(
-                query: query, write: nil, command: command, part: $0, source: source, filteredKey: key)
+            TrialPlanner(query: query, write: nil, command: command, part: $0, source: source, filteredKey: key)
         }
     }
 }

@@ -31,9 +31,7 @@ extension Cluster {
         else { return nil }
         let data = failPoints[place].data
         if let name = data["namespace"]?.string, (try? request.namespace())?.text != name { return nil }
-        if let name = data["appName"]?.string, clients[request.client].application != name {
-            return nil
-        }
+        if let name = data["appName"]?.string, clients[request.client].application != name { return nil }
         let (takesEffect, isOver) = failPoints[place].evaluate()
         if isOver { failPoints.remove(at: place) }
         guard takesEffect else { return nil }

@@ -89,9 +89,7 @@ extension SandboxPointer {
         let unanswered = requests.unanswered
         guard requests.answered > 0 || requests.failed > 0 || unanswered > 0 else { return nil }
         var text = "\(plural(Double(requests.answered), "request", "requests")) answered"
-        if requests.late > 0 {
-            text += " (\(NumberText.grouped(Double(requests.late))) late)"
-        }
+        if requests.late > 0 { text += " (\(NumberText.grouped(Double(requests.late))) late)" }
         if unanswered > 0 { text += ", \(NumberText.grouped(Double(unanswered))) unanswered" }
         if requests.failed > 0 || unanswered == 0 { text += ", \(NumberText.grouped(Double(requests.failed))) failed" }
         return text

@@ -72,9 +72,7 @@ extension Cluster {
                 throw .location(
                     51132, "$merge write error: 'on' field '\(field)' cannot be missing, null, undefined or an array")
             }
-            if case .array = value {
-                throw .location(51185, "$merge write error: 'on' field '\(field)' is an array")
-            }
+            if case .array = value { throw .location(51185, "$merge write error: 'on' field '\(field)' is an array") }
             filter.append(field, ["$eq": value])
         }
         return filter

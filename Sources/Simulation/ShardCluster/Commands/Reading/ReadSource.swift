@@ -125,8 +125,7 @@ extension Cluster {
         for shard in targets {
             guard let stored = try readable(name, on: shard, at: time) else { continue }
             let hidden = running.context.concern.level == .available ? nil : hiddenRanges(of: name, on: shard)
-            parts.append(
-                ReadSource.Part(shard: shard, stored: stored, hidden: hidden, computesBulk: computesBulkReads))
+            parts.append(ReadSource.Part(shard: shard, stored: stored, hidden: hidden, computesBulk: computesBulkReads))
         }
         var source = ReadSource(parts: parts, pattern: pattern)
         source.isPartial = targets.count < owners.count
