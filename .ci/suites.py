@@ -21,7 +21,7 @@ MAX_CHANGED_LABS = 2
 
 # The required samples are regular expressions for the ids of tests. NEWEST stands for the newest release.
 REQUIRED_SWIFT_TESTS = [
-    "^ArchitectureTests", "^StorageTests", "^GradingTests", "/ReleasedTests/", "ReleasedCommandLineTests/",
+    "^ArchitectureTests", "^StorageTests", "^GradingTests", "/ReleasedTests/",
     "ReleasedLabsTests/", "RoleTests/",
     # Privacy
     "PrivacyTests/", "AccountTests/", "AuthorityTests/", r"\.LogTests/",

@@ -71,7 +71,6 @@ struct ShardLab: ParsableCommand {
                 try Worker.parse(Array(arguments.dropFirst())).run()
                 return .success
             }
-            let arguments = ReleasedSpellings.updated(arguments)
             try CommandNames.check(arguments)
             var command = try parseAsRoot(arguments)
             try command.run()

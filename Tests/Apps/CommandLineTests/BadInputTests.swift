@@ -17,7 +17,7 @@ extension CommandLineTests {
             try database.write { try $0.execute(sql: "INSERT INTO grdb_migrations VALUES ('from the future')") }
             try database.close()
             let before = try Data(contentsOf: file)
-            for arguments in [["progress"], ["run", "sample/shop", "--script", "-"], ["learners", "forget", "me"]] {
+            for arguments in [["progress"], ["run", "sample/shop", "--script", "-"], ["learners", "delete", "me"]] {
                 let result = try shardlab(arguments + ["--data-dir", "d"])
                 #expect(result.status == 2)
                 #expect(

@@ -177,7 +177,7 @@ extension CommandLineTests {
             _ = try shardlab("run", "sample/shop", "--learner", "Ann Lee", "--script", "script", "--data-dir", "room")
             let verified = try shardlab("verify", "room", "--csv", "-", "--spreadsheet")
             #expect(verified.status == 0 && verified.output.hasSuffix("\nPoints possible,4,4\nAnn Lee,0,0\n"))
-            let report = try shardlab("class", "room", "--class-list", "list.csv", "--plain").output
+            let report = try shardlab("class", "room", "--roster", "list.csv", "--plain").output
             #expect(report.hasSuffix("Not started\nAl Roy\n"), "\(report)")
             #expect(try shardlab("verify", "room", "--csv", "room/progress.sqlite").error.contains("Refusing"))
         }

@@ -46,7 +46,7 @@ extension CommandLineTests {
             #expect(try there("report", file, "-o", "page").status == 0)
             #expect(try here("verify", file).output.contains("its data files or scripts differ"))
 
-            _ = try here("learners", "forget", "eve")
+            _ = try here("learners", "delete", "eve")
             #expect(try storedFiles() == 1)
         }
     }

@@ -42,7 +42,7 @@ extension CommandLineTests {
                     "shardlab: Ann O'Neil has no work on sample/shop. Start with: shardlab run sample/shop --learner 'Ann O'\\''Neil'\n"
                 ),
                 (
-                    ["learners", "forget", "eve"],
+                    ["learners", "delete", "eve"],
                     "shardlab: There is no learner \"eve\". Run shardlab learners list to see all learners.\n"
                 ),
                 (

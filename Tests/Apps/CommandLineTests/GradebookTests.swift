@@ -93,7 +93,7 @@ extension CommandLineTests {
                 ("ADA lovelace", true), ("jm7", false), ("Ann Smith", true), ("Eve", true),
             ])
             try shardlab.write(Self.canvas, to: "list.csv")
-            let result = try shardlab("verify", "in", "--csv", "new.csv", "--class-list", "list.csv")
+            let result = try shardlab("verify", "in", "--csv", "new.csv", "--roster", "list.csv")
             #expect(result.status == 1, "\(result.error)")
             #expect(try shardlab.read("new.csv") == Self.expected)
             for remark in [
@@ -119,7 +119,7 @@ extension CommandLineTests {
             ]
             for (name, data) in saved {
                 try #require(data).write(to: shardlab.folder.appending(path: "list.csv"))
-                let result = try shardlab("verify", "in", "--csv", "-", "--class-list", "list.csv")
+                let result = try shardlab("verify", "in", "--csv", "-", "--roster", "list.csv")
                 #expect(result.output == Self.expected, "\(name): \(result.error)")
             }
         }
@@ -129,7 +129,7 @@ extension CommandLineTests {
             let shardlab = try shardlab([("Ada Lovelace", true)])
             try shardlab.write(Self.canvas.replacing("Essay (4711)", with: "sample/shop (4711)"), to: "list.csv")
             #expect(
-                try shardlab("verify", "in", "--csv", "-", "--class-list", "list.csv").output.hasPrefix(
+                try shardlab("verify", "in", "--csv", "-", "--roster", "list.csv").output.hasPrefix(
                     "Student,ID,SIS User ID,SIS Login ID,Section,sample/shop (4711)\n    Points Possible,,,,,10.00\n"))
         }
 
@@ -143,7 +143,7 @@ extension CommandLineTests {
                 Bo,Ek,,,,-
                 Eve,Adams,7,,Eve@uni.example,-
                 """, to: "list.csv")
-            let result = try shardlab("verify", "in", "--csv", "-", "--class-list", "list.csv")
+            let result = try shardlab("verify", "in", "--csv", "-", "--roster", "list.csv")
             #expect(
                 result.output == """
                     Vorname,Nachname,ID-Nummer,E-Mail-Adresse,sample/shop
@@ -166,7 +166,7 @@ extension CommandLineTests {
             ]
             for (text, cause) in lists {
                 try shardlab.write(text, to: "list.csv")
-                let result = try shardlab("verify", "in", "--csv", "-", "--class-list", "list.csv")
+                let result = try shardlab("verify", "in", "--csv", "-", "--roster", "list.csv")
                 #expect(result.status == 2)
                 #expect(result.error.contains(cause), "\(result.error)")
             }

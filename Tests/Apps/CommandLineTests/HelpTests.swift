@@ -23,10 +23,9 @@ struct HelpTests {
         #expect(try Shardlab()("bench", name, "--help").output.contains("USAGE: shardlab bench \(name) [--seeds"))
     }
 
-    @Test("Completions offer the current names only", arguments: ["bash", "zsh", "fish"])
+    @Test("Completions offer commands and options", arguments: ["bash", "zsh", "fish"])
     func completions(shell: String) throws {
         let script = try Shardlab()("--generate-completion-script", shell).output
         for name in ["sandbox", "roster", "delete", "elastic-swarm"] { #expect(script.contains(name), "\(name)") }
-        for name in ["class-list", "forget", "go-on"] { #expect(!script.contains(name), "\(name)") }
     }
 }

@@ -45,7 +45,7 @@ extension CommandLineTests {
                     """)
             #expect(try shardlab("verify", "lou-reed-sample-shop.submission").status == 0)
             #expect(try shardlab("report", "sample/shop", "--learner", "Luo", "--json").output.contains("Lou Reed"))
-            #expect(try shardlab("learners", "forget", "Luo").output == "Deleted Lou Reed and all of their work.\n")
+            #expect(try shardlab("learners", "delete", "Luo").output == "Deleted Lou Reed and all of their work.\n")
         }
 
         @Test("After a merge the better attempt is submitted, and both can be continued")
@@ -119,7 +119,7 @@ extension CommandLineTests {
                 shardlab("learners", "link", "Lou", "--replace"), shardlab("learners", "link", "--instructor"),
             ]
             #expect(try (links + new.map(path)).map { try pages.get($0).status } == [404, 404, 303, 303])
-            let elsewhere = try shardlab("learners", "link", "Lou", "--address", "https://labs.example.org/")
+            let elsewhere = try shardlab("learners", "link", "Lou", "--public-url", "https://labs.example.org/")
             #expect(elsewhere.output.hasPrefix("https://labs.example.org/me/"))
         }
     }

@@ -49,7 +49,7 @@ extension CommandLineTests {
                     == "learner me, lab sample/shop, mode lab, steps passed 1 of 1, points 4 of 4, inputs 3\n")
             #expect(try shardlab("learners", "list").output == "me  1 attempt\n")
             #expect(try shardlab("learners", "export", "me").output.contains("\"do\" : \"check\""))
-            #expect(try shardlab("learners", "forget", "me").output == "Deleted me and all of their work.\n")
+            #expect(try shardlab("learners", "delete", "me").output == "Deleted me and all of their work.\n")
             #expect(try shardlab("learners", "list").output == "")
         }
 
@@ -83,14 +83,14 @@ extension CommandLineTests {
             let shardlab = try Shardlab()
             let open = try shardlab.start(["run", "sample/shop", "--learner", "ann", "--script", "-"])
             try eventually("the attempt's lock file") { shardlab.hasOpenAttempt }
-            let refused = try shardlab("learners", "forget", "ann")
+            let refused = try shardlab("learners", "delete", "ann")
             #expect(refused.status == 2)
             #expect(refused.error.hasPrefix("shardlab: ann has sample/shop open in another run (process "))
             #expect(refused.error.hasSuffix("nothing was deleted. End that run with :quit, then try again.\n"))
             open.type(solved)
             #expect(try open.finish().status == 0)
             #expect(try shardlab("progress", "--plain").output.contains("learner ann"))
-            #expect(try shardlab("learners", "forget", "ann").status == 0)
+            #expect(try shardlab("learners", "delete", "ann").status == 0)
             #expect(!shardlab.hasOpenAttempt)
             let bob = try shardlab("run", "sample/shop", "--learner", "bob", "--script", "-", input: solved)
             #expect(bob.status == 0)

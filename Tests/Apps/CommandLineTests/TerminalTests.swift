@@ -73,7 +73,7 @@ extension CommandLineTests {
             #expect(try screen(of: "Ada", typing: up).contains("secret"))
             #expect(try !screen(of: "Bo", typing: up).contains("secret"))
             try shardlab.write("_HiStOrY_V2_\n'secret'\n", to: "data/shardlab/history")
-            #expect(try shardlab("learners", "forget", "Ada").status == 0)
+            #expect(try shardlab("learners", "delete", "Ada").status == 0)
             #expect(!FileManager.default.fileExists(atPath: shardlab.folder.path + "/data/shardlab/history"))
             #expect(try !screen(of: "Ada", typing: up).contains("secret"))
         }

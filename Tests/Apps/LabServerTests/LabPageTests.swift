@@ -149,8 +149,6 @@ struct LabPageTests {
         let site = try Site()
         let caching = try await site.get(PageFiles.address("lab.js")).headers[.cacheControl]
         #expect(caching?.contains("immutable") == PageFiles.isCached)
-        for path in ["/files/old/lab.js", "/files/site.css"] {
-            #expect(try await site.get(path).headers[.cacheControl] == "no-cache")
-        }
+        #expect(try await site.get("/files/old/lab.js").headers[.cacheControl] == "no-cache")
     }
 }

@@ -14,7 +14,7 @@ struct RefusalTests {
     @Test(
         "An unknown URL gets an error page",
         arguments: [
-            ("/none", 404, "Page not found"), ("/files/none.css", 404, "File not found"),
+            ("/none", 404, "Page not found"), ("/files/1/none.css", 404, "File not found"),
             ("/labs/sample/none", 404, "There is no lab &quot;sample/none&quot;"),
             ("/labs/sample/shop?mode=easy", 400, "&quot;easy&quot; is not a valid mode"),
             ("/labs/sample/shop?mode=expert", 409, "expert mode"),
@@ -27,7 +27,7 @@ struct RefusalTests {
             ("/labs/..%2F..%2Fetc/passwd", 404, "There is no"), ("/labs/../../etc/passwd", 404, "not found"),
             ("/labs/%2e%2e/%2e%2e", 404, "There is no"), ("/labs/sample/shop%00", 404, "There is no"),
             ("/labs/sample/shop.md", 404, "There is no"), ("/labs/%zz/%", 404, "There is no"),
-            ("/files/..%2Fsite.css", 404, "not found"), ("/files/%2Fetc%2Fpasswd", 404, "not found"),
+            ("/files/1/..%2Fsite.css", 404, "not found"), ("/files/1/%2Fetc%2Fpasswd", 404, "not found"),
         ])
     func unknown(path: String, status: Int, text: String) async throws {
         let site = try Site()

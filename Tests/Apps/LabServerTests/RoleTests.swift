@@ -25,7 +25,7 @@ struct RoleTests {
             "POST /join/{code}", "GET /sign-out", "POST /sign-out",
         ]
         static let anonymous: Set<String> = [
-            "GET /health", "GET /healthz", "GET /readyz", "GET /files/{version}", "GET /files/{version}/{name}",
+            "GET /health", "GET /healthz", "GET /readyz", "GET /files/{version}/{name}",
             "GET /labs/{topic}/{name}/thumbnail.svg", "GET /lti/login", "POST /lti/login", "POST /lti/launch",
             "POST /lti/deep-link", "GET /lti/jwks", "GET /lti/register", "GET /preview", "POST /preview",
             "GET /preview/version", "GET /docs", "GET /docs/{topic}/{name}",

@@ -6,12 +6,11 @@ from .samples import serve, write_lab
 
 
 def test_storage_has_no_name(browser, program):
-    """Card progress survives a reload without the learner's name, and an earlier release's entry is removed."""
+    """Card progress survives a reload without the learner's name."""
     write_lab(program.folder, LAB.replace("\n## ", "\nWelcome.\n\n## ", 1))
     with serve(program) as server:
         person = browser.person(server.address, "Learner 07", cards=True)
         person.open(PATH)
-        person.page.evaluate("localStorage['cards /labs/old/lab'] = JSON.stringify({ step: 'Learner 07 1 1' })")
         person.page.get_by_role("button", name="Continue").click()
         person.page.get_by_role("textbox", name="Command").fill("db.unsent")
         person.page.reload()

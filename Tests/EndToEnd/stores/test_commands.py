@@ -20,7 +20,7 @@ def test_work_at_a_terminal_needs_no_data_folder(program, url):
     program.output("learners", "rename", "Ada", "Ada L.", *store)
     program.output("learners", "merge", "Cy", "Bo", *store)
     assert len(json.loads(program.output("learners", "export", "Bo", *store))["attempts"]) == 2
-    program.output("learners", "forget", "Bo", *store)
+    program.output("learners", "delete", "Bo", *store)
     assert [row["points"] for row in program.json("progress", *store)] == [4]
 
     program.output("submit", "--all", "-o", "handed-in", *store)

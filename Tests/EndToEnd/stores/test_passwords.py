@@ -93,5 +93,5 @@ def test_terminal_asks_for_a_missing_password_and_has_history(program, start, ur
     assert PASSWORD not in shown
     [history] = program.default_data_folder.iterdir()
     assert SOLUTION in history.read_text()
-    program.output("learners", "forget", "Ada", "--store", url)
+    program.output("learners", "delete", "Ada", "--store", url)
     assert not history.exists()

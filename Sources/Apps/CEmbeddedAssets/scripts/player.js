@@ -28,7 +28,7 @@ function expand(text) {
 
 /** Loads a playback. If the server refuses, the result has only the `status`. */
 export async function loadPlayback(address, signal) {
-  const response = await fetchScenes(address, { signal, headers: { 'X-Omit-Repeats': '1' } })
+  const response = await fetchScenes(address, { signal })
   if (!response.ok) return { status: response.status }
   const parsed = new DOMParser().parseFromString(expand(await response.text()), 'text/html')
   const frames = Array.from(parsed.querySelectorAll('.frame'), ({ dataset, children: [svg, ...quantities] }) => ({

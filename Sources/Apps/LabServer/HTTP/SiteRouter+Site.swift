@@ -81,10 +81,6 @@ extension SiteRouter {
 
     /// Adds the routes of style sheets, scripts and the icon.
     private func addPageFiles() {
-        // Here the parameter is the file's name. In a debug build, Hummingbird traps if sibling parameters differ in name.
-        get("/files/:version", for: .anonymous) { request, context in
-            try Response.file(named: context.parameters.get("version") ?? "", for: request)
-        }
         get("/files/:version/:name", for: .anonymous) { request, context in
             try Response.file(
                 named: context.parameters.get("name") ?? "", version: context.parameters.get("version"), for: request)

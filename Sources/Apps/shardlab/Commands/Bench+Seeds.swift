@@ -8,8 +8,7 @@ import SystemIO
 
 struct SwarmCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "swarm", abstract: "Test the simulated cluster with random operations and faults.",
-        discussion: "Without --seeds or --seed, this runs the benchmark of the same name.")
+        commandName: "swarm", abstract: "Test the simulated cluster with random operations and faults.")
 
     @OptionGroup var seeds: SeedOptions
 
@@ -28,8 +27,7 @@ struct SwarmCommand: ParsableCommand {
 
 struct ElasticSwarmCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "elastic-swarm", abstract: "Test the simulated cloud platform with random load and faults.",
-        discussion: SwarmCommand.configuration.discussion)
+        commandName: "elastic-swarm", abstract: "Test the simulated cloud platform with random load and faults.")
 
     @OptionGroup var seeds: SeedOptions
 

@@ -147,13 +147,11 @@ struct DraftTests {
         let conflict = try await save("Because I", over: "Because")
         #expect(conflict.status == 412 && conflict.body.contains("Because it is."))
 
-        // Without JavaScript, and from the page of a release that sends no base.
-        for base in [["base": old.hidden("base")], [:]] {
-            let form = base.merging(["do": "write", "question": "1.1", "text": "Mine.", "n": old.version]) { $1 }
-            let page = try await site.site.post(AssignedLab.path, form, headers: lab.learner.headers, isFetched: false)
-            #expect(page.status == 409 && field(in: page) == "Mine.")
-            #expect(page.text(after: "class=\"conflict\"", "<p", ">") == "Because it is.")
-        }
+        // Without JavaScript.
+        let form = ["do": "write", "question": "1.1", "text": "Mine.", "n": old.version, "base": old.hidden("base")]
+        let page = try await site.site.post(AssignedLab.path, form, headers: lab.learner.headers, isFetched: false)
+        #expect(page.status == 409 && field(in: page) == "Mine.")
+        #expect(page.text(after: "class=\"conflict\"", "<p", ">") == "Because it is.")
         let check = try await site.site.post(
             AssignedLab.path, ["do": "check", "n": old.version], headers: lab.learner.headers)
         #expect(check.status == 200 && field(in: check) == "Because it is.")

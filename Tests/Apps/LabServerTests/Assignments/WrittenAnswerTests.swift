@@ -26,7 +26,7 @@ struct WrittenAnswerTests {
 
     @discardableResult
     private func write(_ text: String) async throws -> Site.Answer {
-        try await lab.send(["do": "write", "question": "1.1", "text": text])
+        try await lab.send(["do": "write", "question": "1.1", "text": text, "base": lab.get().hidden("base")])
     }
 
     private func grade(_ page: Site.Answer, _ points: String, comment: String = "") async throws -> Int {

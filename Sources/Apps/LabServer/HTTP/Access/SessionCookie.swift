@@ -7,10 +7,8 @@ package enum SessionCookie {
     /// The store decides when a session expires, so renewing one needs no new cookie.
     private static let lifetimeSeconds = 365 * 24 * 60 * 60
 
-    /// Up to version 0.3.0, the name came from the `Host` header even with a public URL.
     static func token(in request: Request, _ context: SiteContext) -> String? {
-        let cookies: Cookies = request.cookies
-        return (cookies[name(context.siteURL.authority)] ?? cookies[name(request.head.authority ?? "")])?.value
+        request.cookies[name(context.siteURL.authority)]?.value
     }
 
     /// The cookie for a token. A nil token deletes the cookie.

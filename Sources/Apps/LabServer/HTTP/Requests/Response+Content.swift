@@ -15,7 +15,7 @@ extension Response {
     }
 
     /// A style sheet, script or icon. Browsers may cache it if its address has the current version.
-    static func file(named name: String, version: String? = nil, for request: Request) throws -> Response {
+    static func file(named name: String, version: String?, for request: Request) throws -> Response {
         guard let file = PageFiles.file(named: name) else { throw SiteError(.notFound, "File not found.") }
         let caching =
             PageFiles.isCached && version == PageFiles.version ? "public, max-age=31536000, immutable" : "no-cache"

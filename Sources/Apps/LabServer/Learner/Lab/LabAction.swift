@@ -190,19 +190,14 @@ struct LabAction: Sendable {
         let live: LiveAttempt = outcome.live
         // An answer does not depend on the sandbox, so other inputs since the page was shown do not matter.
         let shown: Int? = version?.inputs(continuedBy: live.pageVersion)
-        guard let shown, live.savedID != nil, live.trial == nil, let asked = answer.question(in: live.session),
+        guard shown != nil, live.savedID != nil, live.trial == nil, let asked = answer.question(in: live.session),
             WrittenQuestion.problem(inAnswer: answer.fitted) == nil
         else {
             let base: PageVersion = shown != nil ? live.pageVersion : version ?? PageVersion(number: 0)
             outcome.live = try await attempt.submit([TypedInput(.write(question, answer.fitted))], version: base)
             return outcome
         }
-        // Earlier releases send no base, but the page's version tells which text it showed.
-        let base: String =
-            fields["base"] ?? AttemptStatus(Array(live.session.journal.lines.prefix(shown))).written.last {
-                $0.question == asked
-            }?.digest ?? ""
-        outcome.live = try await attempt.write(answer.fitted, for: asked, base: base, in: live)
+        outcome.live = try await attempt.write(answer.fitted, for: asked, base: fields["base"] ?? "", in: live)
         return outcome
     }
 

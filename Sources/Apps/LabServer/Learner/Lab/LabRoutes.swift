@@ -47,7 +47,7 @@ struct LabRoutes: Sendable {
         router.get(path, for: .signedIn) { try await show(visit($0, $1), query: $0.query) }
         router.post(path, for: .signedIn) { try await act(visit($0, $1), $0, $1) }
         router.get("\(path)/film", for: .signedIn) {
-            try await playbackResponse(visit($0, $1), query: $0.query, omitsRepeats: $0.acceptsOmittedRepeats)
+            try await playbackResponse(visit($0, $1), query: $0.query)
         }
         router.get("\(path)/complete", for: .signedIn) {
             try await complete(visit($0, $1), line: $0.query["line"] ?? "")
@@ -269,12 +269,12 @@ struct LabRoutes: Sendable {
     }
 
     /// The query lacks `wait` if the page starts the playback by itself. After a refusal, it offers it instead.
-    private func playbackResponse(_ visit: Visit, query: FormFields, omitsRepeats: Bool) async throws -> Response {
+    private func playbackResponse(_ visit: Visit, query: FormFields) async throws -> Response {
         let live = try await visit.attempt.view().live
         if let check = try await checkPicture(of: live, visit, query: query) {
             let document = PlaybackDocument(
                 playback: check.playback, stage: check.stage, options: .ofCheck(visit.sceneLayout))
-            return .page(try await visit.attempt.rerun { document.source(omitsRepeats: omitsRepeats) })
+            return .page(try await visit.attempt.rerun { document.source() })
         }
         guard query["check"] == nil, let playable = visit.playable(in: live),
             let run = playable.run(at: query.number("run") ?? 0)
@@ -287,8 +287,7 @@ struct LabRoutes: Sendable {
         let frames = try await visit.attempt.rerun {
             let stage = live.stage(kind: visit.address.scene)
             let playback = playable.playback(of: run, on: stage)
-            return PlaybackDocument(playback: playback, stage: stage, options: .interactive(visit.sceneLayout)).source(
-                omitsRepeats: omitsRepeats)
+            return PlaybackDocument(playback: playback, stage: stage, options: .interactive(visit.sceneLayout)).source()
         }
         return .page(frames)
     }

@@ -64,8 +64,7 @@ package struct RecordedPages {
     package func playback(of live: LiveAttempt, layout: SceneLayout, query: FormFields) -> String? {
         if let check = checkPicture(of: live, query: query) {
             guard !check.stage.showsRequests else { return nil }
-            return PlaybackDocument(playback: check.playback, stage: check.stage, options: .ofCheck(layout)).source(
-                omitsRepeats: true)
+            return PlaybackDocument(playback: check.playback, stage: check.stage, options: .ofCheck(layout)).source()
         }
         guard query["check"] == nil, let playable = live.shown.playable(allowsSolutions: true),
             let run = playable.run(at: query.number("run") ?? 0)
@@ -73,8 +72,7 @@ package struct RecordedPages {
         let stage = live.stage(kind: query["scene"])
         guard !stage.showsRequests else { return nil }
         let playback = playable.playback(of: run, on: stage)
-        return PlaybackDocument(playback: playback, stage: stage, options: .interactive(layout)).source(
-            omitsRepeats: true)
+        return PlaybackDocument(playback: playback, stage: stage, options: .interactive(layout)).source()
     }
 
     private func checkPicture(of live: LiveAttempt, query: FormFields) -> CheckPicture? {

@@ -110,8 +110,7 @@ struct ReviewRoutes: Sendable {
             let stage = live.stage(kind: Self.scene(in: query))
             let playback = playable.playback(of: run, on: stage)
             let options = RenderOptions(layout: request.sceneLayout)
-            return PlaybackDocument(playback: playback, stage: stage, options: options)
-                .source(omitsRepeats: request.acceptsOmittedRepeats)
+            return PlaybackDocument(playback: playback, stage: stage, options: options).source()
         }
         return .page(frames)
     }

@@ -99,7 +99,7 @@ final class ServeClient: @unchecked Sendable {
     private func send(_ request: String, _ body: String) throws -> Answer {
         let text: String =
             "\(request) HTTP/1.1\r\nHost: 127.0.0.1:\(port)\r\nCookie: \(cookie)\r\n"
-            + (usesScripts ? "X-Fetched: 1\r\nX-Omit-Repeats: 1\r\n" : "")
+            + (usesScripts ? "X-Fetched: 1\r\n" : "")
             + (body.isEmpty ? "" : "X-Parts: \(parts)\r\n")
             + (acceptsGzip ? "Accept-Encoding: gzip\r\n" : "")
             + "Content-Length: \(body.utf8.count)\r\n\r\n\(body)"

@@ -13,13 +13,12 @@ struct PlaybackDocument {
     /// Of all frames, once the page has expanded them.
     private static let maxBytes = 1_800_000
 
-    /// - Parameter omitsRepeats: Whether the client can expand `RepeatedMarkup`.
-    func source(omitsRepeats: Bool) -> String {
+    func source() -> String {
         let frames: [Markup] = drawings().enumerated().map(markup)
         let count = Self.maxBytes / (frames.map(\.utf8.count).max() ?? 1)
         let chart = PlaybackChart(playback, stage: stage).markup(at: playback.start)
         let markup = Markup.lines([chart] + selection(of: max(count, 4)).map { frames[$0] })
-        return omitsRepeats ? RepeatedMarkup.shortening(markup) : markup.source
+        return RepeatedMarkup.shortening(markup)
     }
 
     /// The indices of at most `count` frames, of which up to half are events.
