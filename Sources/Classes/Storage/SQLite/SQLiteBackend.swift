@@ -19,6 +19,8 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
     private let fileRevision: FileRevision?
     /// A backup that is copied over the file keeps its inode, and may need a migration.
     private var seemedDamaged = false
+    /// SQLite opens a file that it cannot write for reading only, and never tries again.
+    private var isReadOnly = false
     private var busyTimeout = BusyTimeout()
     private var report: @Sendable (String) -> Void = { _ in }
 
@@ -137,6 +139,7 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
                 return try FolderLock.during(kind, in: folder) {
                     let seconds: Int = waits ? busyTimeout.remainingSeconds(since: requested) : BusyTimeout.minSeconds
                     return try database.inDatabase { (db: GRDB.Database) throws -> T in
+                        isReadOnly = sqlite3_db_readonly(db.sqliteConnection, "main") == 1
                         sqlite3_busy_timeout(db.sqliteConnection, Int32(seconds * 1_000))
                         return try body(db)
                     }
@@ -153,10 +156,10 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
     private func reopenIfNeeded() throws {
         guard let folder else { return }
         let present = FileID(path)
-        guard present != file || seemedDamaged else { return }
+        guard present != file || seemedDamaged || isReadOnly && access(path, W_OK) == 0 else { return }
         (database, _) = try ProgressFile.open(path, in: folder, creates: false)
         if present != file { report("\(path) was replaced and has been reopened.") }
-        (file, seemedDamaged) = (present, false)
+        (file, seemedDamaged, isReadOnly) = (present, false, false)
     }
 }
 
