@@ -3,7 +3,7 @@
 import pytest
 from support.waiting import eventually
 
-from .lms import Canvas, Moodle, names
+from .lms import Canvas, Client, Moodle, names
 from .people import Class, Visitor
 
 
@@ -51,6 +51,18 @@ def test_roles_in_moodle(world):
         update(lesson, 2)
         pages = [f"{lesson.instructor.path}/{page}" for page in ("people", "settings")]
         assert [[visitor.get(page).status for page in pages] for visitor in visitors] == [[200, 403], [200, 200]]
+
+
+def test_moodle_without_a_roster(world):
+    """A launch cannot tell a teacher from a non-editing one, but only a teacher can select content."""
+    lesson = idle_class(world, Moodle())
+    user = lesson.course.enrol("Second teacher")
+    lesson.course.launch_roles = {user: names.INSTRUCTOR}
+    visitor = Visitor(lesson.platform, lesson.link, user)
+    pages = [f"{lesson.instructor.path}/{page}" for page in ("people", "settings")]
+    assert [visitor.get(page).status for page in pages] == [200, 403]
+    Client().open(lesson.platform.launch(lesson.course, user, settings={}).url)
+    assert [visitor.get(page).status for page in pages] == [200, 200]
 
 
 def test_foreign_page(world):

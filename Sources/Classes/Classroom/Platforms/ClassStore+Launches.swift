@@ -28,7 +28,9 @@ extension ClassStore {
             let labClass: LabClass = try Self.labClass(
                 for: launch, from: platform, adoptsDates: adoptsDates, clock: clock, db)
             let (person, role): (Person, Role) = try Self.enrol(
-                launch.member, as: platformRole, by: .launch(isMoodle: launch.isFromMoodle), from: platform,
+                launch.member, as: platformRole,
+                by: .launch(isMoodle: launch.isFromMoodle, selectsContent: launch.message != .resourceLink),
+                from: platform,
                 in: labClass.id, clock: clock, db)
             try Self.recordLaunch(by: person.id, in: labClass.id, clock: clock, db)
             return AcceptedLaunch(person: person, labClass: labClass, role: role)

@@ -70,14 +70,16 @@ struct PlatformRosterTests {
             // A non-editing teacher, who later becomes a student.
             (
                 ["launch Instructor", "roster Learner", "launch Instructor", "roster Learner", "launch Learner"],
-                "iaaal"
+                "aaaal"
             ),
             // A teacher uses "Switch role to Student".
             (["roster Instructor", "launch Learner", "roster Instructor", "launch Instructor"], "iiii"),
             // A teacher becomes a student, and then a teacher again.
-            (["launch Instructor", "roster Instructor", "roster Learner", "roster Learner"], "iill"),
+            (["launch Instructor", "roster Instructor", "roster Learner", "roster Learner"], "aill"),
             (["roster Learner", "launch Learner", "launch Instructor", "roster Instructor"], "llai"),
             (["roster Instructor", "roster fails", "launch Learner"], "iil"),
+            // Without a roster, only a promotion makes another instructor.
+            (["launch Instructor", "promote", "launch Instructor", "launch Learner"], "aiil"),
             (["roster Learner", "launch Instructor", "demote", "roster Learner"], "lall"),
         ])
     func moodleRoles(events: [String], initials: String) throws {
@@ -87,9 +89,10 @@ struct PlatformRosterTests {
             let role = String(event.dropFirst("launch ".count))
             if event.hasPrefix("launch") {
                 try moodle.launch("ada", as: role)
-            } else if event == "demote" {
+            } else if event == "demote" || event == "promote" {
                 try moodle.classes.set(
-                    .learner, of: moodle.classes.members(of: moodle.id)[0].person.id, in: moodle.id, clock: 0)
+                    event == "demote" ? .learner : .instructor, of: moodle.classes.members(of: moodle.id)[0].person.id,
+                    in: moodle.id, clock: 0)
             } else {
                 moodle.platform.state.withLock { $0.members = role == "fails" ? [] : [member("ada", as: role)] }
                 try moodle.classes.request(.roster, of: moodle.id)
