@@ -262,6 +262,6 @@ def test_no_line_touches_the_real_machine(shell, tmp_path):
 
 def test_a_cluster_without_hosts_refuses_command_lines(program):
     with Sandbox(program) as sandbox:
-        for options in ([], ["--uri", sandbox.uri]):
+        for options in ([], ["--uri", sandbox.uri, "--keep-going"]):
             with HostShell(program, "shell", *options) as shell:
                 assert "command line" in shell.error("mongod --port 27000")

@@ -9,6 +9,8 @@ struct RemoteLoop {
     let display: any Display
     let surface: () -> Surface
     let isScript: Bool
+    /// Whether a script continues after an error.
+    let keepsGoing: Bool
     let isJSON: Bool
     let canRedraw: Bool
     var outcome = ScriptOutcome()
@@ -26,9 +28,16 @@ struct RemoteLoop {
                 isRunning = false
             case .text(let line, let isAsTyped):
                 if isScript { try echo(line) }
+                let failures = outcome.failures
                 isRunning = try handle(line, promptWidth: isAsTyped ? TextWidth.of(prompt) : nil, depth: 0)
-                // The rest of a paste may depend on the input that was stopped.
-                if StopRequest.process.isRequested { reader.discardTypeahead() }
+                let hasFailed = outcome.failures > failures
+                // The rest of a script or a paste may depend on the input that has failed or was stopped.
+                if hasFailed || StopRequest.process.isRequested { reader.discardTypeahead() }
+                if hasFailed, isRunning, isScript, !keepsGoing {
+                    try display.problem(
+                        "The script stopped at its first error. To continue after errors, use --keep-going.")
+                    isRunning = false
+                }
                 StopRequest.process.reset()
             }
         }

@@ -8,7 +8,7 @@ import SystemIO
 
 extension SessionPlayer {
     /// Connects, and runs what is typed or the script.
-    package func play(on cluster: any RemoteCluster) throws -> PlayResult {
+    package func play(on cluster: any RemoteCluster, keepsGoing: Bool) throws -> PlayResult {
         let script: ScriptLines? = isTyped ? nil : try script.map(ScriptLines.init(path:)) ?? ScriptLines()
         let display: any Display = display(RunCall())
         let welcome: String = try Self.welcome(cluster)
@@ -20,7 +20,8 @@ extension SessionPlayer {
             return RemoteView.words.map { String($0.call.prefix { $0 != " " }) }.filter { $0.hasPrefix(line) }
         }
         var loop = RemoteLoop(
-            shell: shell, display: display, surface: surface, isScript: !isTyped, isJSON: isJSON,
+            shell: shell, display: display, surface: surface, isScript: !isTyped, keepsGoing: keepsGoing,
+            isJSON: isJSON,
             canRedraw: showsProgress && isTyped)
         return try loop.run(InputReader(SecretFilter(script ?? editor(complete, nil))))
     }

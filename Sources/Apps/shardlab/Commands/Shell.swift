@@ -48,6 +48,9 @@ struct ShellCommand: ParsableCommand {
     @Option(help: ArgumentHelp("Read commands from a file, one per line. Use - for standard input.", valueName: "file"))
     var script: String?
 
+    @Flag(help: "With --uri, continue a script after an error. By default it stops there.")
+    var keepGoing = false
+
     @OptionGroup var loading: LoadOptions
 
     @Flag(help: "Print one JSON object per line.")
@@ -68,6 +71,7 @@ struct ShellCommand: ParsableCommand {
             throw ValidationError(
                 "--compose describes the cluster. Omit --uri, --load, --shards, --replicas and --tier.")
         }
+        guard uri != nil || !keepGoing else { throw ValidationError("--keep-going needs --uri.") }
         guard envFile == nil || compose != nil else { throw ValidationError("--env-file needs --compose.") }
         guard uri == nil || loading.load == nil else {
             throw ValidationError("--load fills a simulated cluster. For a real one, use mongoimport.")
@@ -91,7 +95,7 @@ struct ShellCommand: ParsableCommand {
         defer { cluster.close() }
         for name in cluster.ignoredOptions { Console.printError("Ignoring the unsupported URI option \"\(name)\".") }
         let player = SessionPlayer(library: try labs.searchPath(data), script: script, isJSON: json, isPlain: plain)
-        try player.play(on: cluster).check()
+        try player.play(on: cluster, keepsGoing: keepGoing).check()
     }
 
     func run() throws {

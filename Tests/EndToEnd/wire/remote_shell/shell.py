@@ -23,7 +23,7 @@ class Shell:
 
     def answers(self, *lines, uri=None):
         """The text that each line printed, or its error. The variable `name` holds the name of the database."""
-        done = self.run("\n".join(["const name = db.getName()", *lines]) + "\n", "--json", uri=uri)
+        done = self.run("\n".join(["const name = db.getName()", *lines]) + "\n", "--json", "--keep-going", uri=uri)
         assert done.returncode in (0, 2), done.stderr
         answers = []
         for record in map(json.loads, done.stdout.splitlines()):

@@ -93,7 +93,7 @@ def test_passwords_are_not_shown_or_stored(program, start):
         f'db.auth("kim" "{PASSWORD}")',
     ]  # fmt: skip
     for arguments in ([], ["--json"]):
-        done = shell.run("\n".join(lines) + "\n", *arguments, uri=full)
+        done = shell.run("\n".join(lines) + "\n", "--keep-going", *arguments, uri=full)
         assert "secret" not in done.stdout + done.stderr
         assert re.search(r"(?s)Unauthorized.*AuthenticationFailed.*n0", done.stdout)
     with shell.terminal(plain, XDG_DATA_HOME=str(program.folder)) as terminal:

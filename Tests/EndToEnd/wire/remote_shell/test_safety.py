@@ -39,6 +39,20 @@ def test_prompt_completion_and_pictures_only_read(cluster, db, shell):
     assert not re.search(r"\$out|\$merge", str(proxy.named("aggregate")))
 
 
+def test_a_script_and_a_paste_stop_at_their_first_error(db, shell):
+    db.orders.insert_one({})
+    lines = 'db.orders.aggregate([{ $otu: "copy" }])\ndb.orders.drop()\n'
+    done = shell.run(lines, "--script", "-")
+    assert done.returncode == 2
+    assert "stopped at its first error" in done.stdout + done.stderr
+    with shell.terminal(shell.uri()) as terminal:
+        terminal.prompt()
+        terminal.type(lines)
+        terminal.read_until("Unrecognized")
+        terminal.prompt()
+        assert "left1" in terminal.run('"left" + db.orders.countDocuments()')
+
+
 def test_each_input_is_sent_once(cluster, db, shell):
     increment = "db.c.updateOne({ _id: 1 }, { $inc: { n: 1 } }, { upsert: true })"
     with Proxy(cluster.port) as proxy:
