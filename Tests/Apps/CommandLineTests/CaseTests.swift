@@ -81,7 +81,7 @@ extension CommandLineTests {
             let moved: String = try run("--new-edition", input: "db.faults.deleteOne({ _id: 'disk' })\n:check\n")
             #expect(moved.contains("4 of 10 points") && moved.contains("Your case: Broken disk"))
             #expect(try shardlab("export", Self.id, "--answers", "--learner", learner).status == 0)
-            let handout: String = try shardlab.read("site/index.html")
+            let handout: String = try shardlab.read("key/index.html")
             #expect(handout.contains("Broken hint of disk") && !handout.contains("Broken fan"))
         }
 
@@ -115,7 +115,7 @@ extension CommandLineTests {
             #expect(try shardlab("export", Self.id).status == 0)
             #expect(try !shardlab.read("site/print.html").contains("Broken"))
             #expect(try shardlab("export", Self.id, "--answers").status == 0)
-            let key: String = try shardlab.read("site/index.html")
+            let key: String = try shardlab.read("key/index.html")
             for id in ["disk", "link"] {
                 #expect(["", "hint of ", "explanation of "].allSatisfy { key.contains("Broken \($0)\(id)") })
             }

@@ -47,6 +47,15 @@ extension CommandLineTests {
             #expect(!FileManager.default.fileExists(atPath: shardlab.folder.path + "/data"))
         }
 
+        @Test("An answer key replaces an earlier key, but never a handout")
+        func answerKey() throws {
+            _ = try shardlab("export", "sample/shop")
+            let handout = try shardlab.read("site/index.html")
+            for _ in 1...2 { #expect(try shardlab("export", "sample/shop", "--answers").output.contains("key/index")) }
+            #expect(try shardlab("export", "sample/shop", "--answers", "-o", "site").error.contains("without answers"))
+            #expect(try shardlab.read("site/index.html") == handout)
+        }
+
         @Test("Uses practice values, or the named learner's values with the class's salt")
         func values() throws {
             #expect(try exported() == played("--seed", "1"))

@@ -6,13 +6,21 @@ package struct HandoutFolder {
     private let path: String
 
     /// Checks that an export may be written there; writes nothing yet.
-    package init(_ path: String) throws {
+    package init(_ path: String, showsAnswers: Bool) throws {
         self.path = path
         guard FileFacts(path, isLink: true) != nil else { return }
         guard FileFacts(path)?.kind == .folder else { throw Self.refusal("\(path) is not a folder") }
         guard try StagingFolder.isUnused(names()) || isExported(Handout.firstPage) else {
             throw Self.refusal("\(path) is not empty and was not written by shardlab export")
         }
+        if showsAnswers, isExported(Handout.firstPage), !hasAnswers {
+            throw Self.refusal("\(path) has a handout without answers, which learners may get")
+        }
+    }
+
+    private var hasAnswers: Bool {
+        let page = try? String(contentsOfFile: file(Handout.firstPage), encoding: .utf8)
+        return page?.contains(PageFrame.answersSuffix + "</title>") ?? false
     }
 
     /// No page changes until all of them have been written to a temporary folder.

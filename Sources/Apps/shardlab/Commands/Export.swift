@@ -27,8 +27,10 @@ struct Export: ParsableCommand {
     var names: [String]
 
     @Option(
-        name: .shortAndLong, help: ArgumentHelp("The folder to write to.", valueName: "folder"), completion: .directory)
-    var output = "site"
+        name: [.customShort("o"), .customLong("output")],
+        help: ArgumentHelp("The folder to write to. Defaults to site, or to key with --answers.", valueName: "folder"),
+        completion: .directory)
+    var chosenOutput: String?
 
     @Flag(help: "Record the demo, so that visitors can play it in a browser.")
     var playable = false
@@ -59,6 +61,8 @@ struct Export: ParsableCommand {
 
     static let defaultSeed: UInt64 = 1
 
+    var output: String { chosenOutput ?? (answers && !playable ? "key" : "site") }
+
     func validate() throws {
         if output.isEmpty { throw ValidationError("--output must not be empty.") }
         if playable { return try validateRecording() }
@@ -73,7 +77,7 @@ struct Export: ParsableCommand {
         if playable { return try record() }
         let name = names[0]
         // An unusable folder is refused before the labs are played.
-        let folder = try HandoutFolder(output)
+        let folder = try HandoutFolder(output, showsAnswers: answers)
         let library = try labs.searchPath(data)
         let exported = try course(named: name, in: library)
         if exported != nil, !course.isEmpty { throw PlainError("--course can only be used with a single lab.") }

@@ -13,7 +13,7 @@ final class HandoutFolderTests {
 
     private func export(_ names: [String], text: String = "", to folder: String = "site") throws {
         let pages = names.map { Handout.Page(name: $0, html: PageFrame.mark(ofPage: $0) + text) }
-        try HandoutFolder("\(root)/\(folder)").write(pages)
+        try HandoutFolder("\(root)/\(folder)", showsAnswers: false).write(pages)
     }
 
     private func put(_ text: String, _ name: String) throws {

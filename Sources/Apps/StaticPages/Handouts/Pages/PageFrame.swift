@@ -19,6 +19,9 @@ struct PageFrame {
     /// Identifies the pages that an export may replace or remove.
     static func mark(ofPage name: String) -> String { generator(name).source }
 
+    /// Ends the title of each page of an answer key.
+    static let answersSuffix = " (with answers)"
+
     private static func generator(_ name: String) -> Markup {
         "<meta name=\"generator\" content=\"shardlab export: \(name)\">"
     }
@@ -93,7 +96,7 @@ struct PageFrame {
               \(Self.generator(name))
               <meta http-equiv="Content-Security-Policy" content="\(policy)">
               <meta name="viewport" content="width=device-width, initial-scale=1">
-              <title>\(title)\(if: handout.showsAnswers, " (with answers)")</title>
+              <title>\(title)\(if: handout.showsAnswers, .text(Self.answersSuffix))</title>
               <link rel="icon" href="\(HandoutStyle.icon)">
             """
         let html =
