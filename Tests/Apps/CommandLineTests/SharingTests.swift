@@ -18,6 +18,18 @@ extension CommandLineTests {
             return shardlab
         }
 
+        @Test(
+            "pack replaces a pack, but no other archive, not even one of labs", arguments: ["ann.txt", "labs/a/b.md"])
+        func replacing(entry: String) throws {
+            let shardlab = try Shardlab()
+            for _ in 1...2 { #expect(try shardlab("pack", "-o", "pack.zip").status == 0) }
+            let file = shardlab.folder.appending(path: "other.zip")
+            let other = Data(try ZipWriter.archive { try $0.add(entry, Array(Shardlab.lab.utf8)) })
+            try other.write(to: file)
+            #expect(try shardlab("pack", "-o", "other.zip").error.contains("is not a pack"))
+            #expect(try Data(contentsOf: file) == other)
+        }
+
         private func play(_ shardlab: Shardlab, _ learner: String, _ input: String) throws -> String {
             let result = try shardlab("run", "sample/shop", "--learner", learner, "--script", "-", input: input)
             return result.output + result.error

@@ -133,6 +133,20 @@ def test_a_converted_lab_and_its_pack_have_only_the_variables_that_it_reads(prog
         assert not any(b"private" in pack.read(name) for name in pack.namelist())
 
 
+@pytest.mark.parametrize("name", ["app.env", "dot.env"])
+def test_pack_refuses_a_variable_that_no_service_reads(program, name):
+    write_files(program.folder / "labs/shop", {
+        "a.md": "---\ntitle: A\nsandbox: { compose: compose.yaml }\n---\n\n## Read {.reading}\n\nText.\n",
+        "compose.yaml": json.dumps({"services": {"db": {"image": "mongo", "env_file": "app.env"}}}),
+        "app.env": "MONGO_INITDB_DATABASE=shop\n"})
+    program.output("pack", "-o", "clean.labs")
+    write_files(program.folder / "labs/shop", {name: "PAYMENT_KEY=private\n"})
+    result = program.run("pack", "-o", "secret.labs")
+    assert result.returncode == 1
+    assert "PAYMENT_KEY" in result.stdout + result.stderr
+    assert not (program.folder / "secret.labs").exists()
+
+
 def test_a_name_that_two_files_have_is_copied_only_where_it_is_read(program):
     db = {"image": "mongo", "command": "--replSet r", "env_file": ["first.env", "db.env"], "volumes": ["./app.env:/app.env"]}
     files = {name: "MONGO_INITDB_DATABASE=private\n" for name in (".env", "first.env", "app.env", "other.env")}

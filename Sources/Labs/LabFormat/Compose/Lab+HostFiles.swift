@@ -55,7 +55,7 @@ extension Lab {
             let names = VariableEntry.names(in: text).subtracting(needed.filter { $0.path == path }.map(\.name))
             guard !names.isEmpty else { continue }
             findings.report(
-                .compose, at: parameter.position,
+                .unusedVariable, at: parameter.position,
                 "`\(path)` has variables that no simulated service reads: \(names.sorted().joined(separator: ", "))",
                 "Remove them, because anyone who has the lab or its pack can read that file")
         }

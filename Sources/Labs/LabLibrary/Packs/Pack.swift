@@ -8,6 +8,7 @@ package import SystemIO
 package struct Pack: Sendable {
     package static let formatVersion = 2
     package static let fileExtension = "labs"
+    package static let manifestName = PackManifest.fileName
 
     /// A newer pack replaces the installed one that has the same name.
     package let name: String

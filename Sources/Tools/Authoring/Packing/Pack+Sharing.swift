@@ -32,12 +32,17 @@ extension Pack {
         return FileFacts(output)?.kind == .folder ? "\(output)/\(file)" : output
     }
 
+    /// A pack starts with its manifest, whose name follows the fixed fields of a zip entry. `mktemp` makes an empty file.
+    private static func isReplaceable(_ file: URL) -> Bool {
+        let nameOffset = 30
+        guard let bytes = try? Data(contentsOf: file, options: .mappedIfSafe) else { return false }
+        return bytes.isEmpty || bytes.dropFirst(nameOffset).starts(with: manifestName.utf8)
+    }
+
     private static func write(_ bytes: [UInt8], to path: String) throws {
         let file = URL(filePath: path).resolvingSymlinksInPath()
         let kind = FileFacts(path)?.kind
-        if kind == .file, let head = try? FileHandle(forReadingFrom: file).read(upToCount: Archive.headBytes),
-            !Archive.isArchive(Array(head))
-        {
+        if kind == .file, !isReplaceable(file) {
             throw PlainError("\(path) already exists and is not a pack. Choose another file with -o.")
         }
         do {

@@ -4,7 +4,7 @@ package import LabLibrary
 
 /// The result of packing a folder, a course or a lab.
 package struct PackDraft {
-    /// Nil if lint found errors.
+    /// Nil if lint found errors, or unused variables, which may be secrets.
     package private(set) var pack: Pack?
     /// The diagnostics of only the files that the pack uses. Other files in the folder may be unfinished.
     package private(set) var diagnostics: [Diagnostic]
@@ -36,7 +36,9 @@ package struct PackDraft {
         diagnostics = try LintPaths.diagnostics(of: source.folder, in: searchPath).filter {
             selection.documents.contains($0.origin.split(separator: "/").suffix(2).joined(separator: "/"))
         }
-        guard !diagnostics.contains(where: { $0.severity == .error }) else { return }
+        guard !diagnostics.contains(where: { $0.severity == .error || $0.rule == Rule.unusedVariable.name }) else {
+            return
+        }
         let pack = try fromLibrary(Pack(name: name, files: selection.files, requires: selection.requires.sorted()))
         // This is the check that `shardlab add` makes.
         let errors = try LintPaths.diagnostics(of: pack.folder, in: searchPath.forChecking(pack)).filter {

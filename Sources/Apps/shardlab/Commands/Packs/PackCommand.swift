@@ -10,8 +10,8 @@ struct PackCommand: ParsableCommand {
         abstract: "Write labs to a pack, one file that others can add.",
         discussion: """
             The pack holds the labs with the enhancements, images, data files and scripts that they use. Bundled labs \
-            are referred to and not copied. Labs with lint errors are refused. A pack contains the solutions and \
-            answers: anyone who has it can read them.
+            are referred to and not copied. Labs with lint errors are refused, and so are files with variables that \
+            no simulated service reads. A pack contains the solutions and answers: anyone who has it can read them.
             """)
 
     @Argument(
@@ -43,7 +43,8 @@ struct PackCommand: ParsableCommand {
         ReportFormat.text.printScope(source.map { [$0] } ?? [], in: library)
         try ReportFormat.text.print(draft.diagnostics)
         guard let pack = draft.pack else {
-            throw PlainError("No pack was written. Fix the errors first.", kind: .failedCheck)
+            throw PlainError(
+                "No pack was written. Fix any errors and remove any unused variables first.", kind: .failedCheck)
         }
         let (path, bytes) = try pack.write(to: output)
         try Console.printClean(PackText.written(pack, to: path, bytes: bytes, bundledLabs: draft.bundledLabs))

@@ -48,8 +48,12 @@ extension Rule {
         severity: .warning)
     static let compose: Rule = Rule(
         "compose", at: "the path",
-        "A service, key or mount of a Compose file that is left out, or a variable that no simulated service reads.",
+        "A service, key or mount of a Compose file that is left out.",
+        severity: .warning)
+    package static let unusedVariable = Rule(
+        "unused-variable", at: "the path",
+        "A variable in `.env` or an `env_file` that no simulated service reads. It may be a secret, so `pack` refuses it.",
         severity: .warning)
 
-    static let dataRules = [dataFile, dataContent, dataUnusual, compose]
+    static let dataRules = [dataFile, dataContent, dataUnusual, compose, unusedVariable]
 }
