@@ -143,11 +143,24 @@ def test_large_rows_need_little_memory(program, url):
         assert database.execute(same).fetchone() == (160,)
 
 
-def test_warns_that_installed_packs_are_not_copied(program):
+def test_backup_has_the_installed_packs_with_their_editions(program, url):
+    def packs(folder):
+        root = program.folder / folder / "packs"
+        return {file.relative_to(root): file.read_bytes() for file in root.rglob("*") if file.is_file()}
+
     program.solve("Ada", "--data-dir", "data")
-    program.output("pack", "--name", "mine")
-    program.output("add", "mine.labs", "--data-dir", "data")
-    result = program.run("store", "copy", "data/progress.sqlite", "backup")
-    assert result.returncode == 0
-    assert re.fullmatch(r"Copied 1 person, 0 classes and 1 attempt \(\d+ rows\) from data to backup\.\n", result.stdout)
-    assert "were not copied: mine." in result.stderr
+    lab = program.folder / f"labs/{LAB}.md"
+    for _ in range(2):
+        program.output("pack", "--name", "mine")
+        program.output("add", "mine.labs", "--data-dir", "data")
+        lab.write_text(lab.read_text() + "\nMore text.\n")
+    shutil.rmtree(program.folder / "labs")
+    assert re.fullmatch(
+        r"Copied 1 person, 0 classes and 1 attempt \(\d+ rows\) from data to backup\.\nCopied the pack mine\.\n",
+        program.output("store", "copy", "data/progress.sqlite", "backup"))
+    program.output("verify", "backup", "--data-dir", "backup")
+    program.output("store", "copy", "backup", url, "--data-dir", "machine")
+    program.output("store", "copy", url, "second", "--data-dir", "machine")
+    (program.folder / "data/progress.sqlite").unlink()
+    assert "pack" not in program.output("store", "copy", "second", "data")
+    assert packs("data") == packs("backup") == packs("second")

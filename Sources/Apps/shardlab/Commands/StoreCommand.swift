@@ -1,9 +1,9 @@
 import ArgumentParser
-import Foundation
 import LabLibrary
 import LabTerminal
 import Storage
 import SystemIO
+import Wording
 
 struct StoreCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -16,8 +16,8 @@ struct CopyStore: ParsableCommand {
         commandName: "copy", abstract: "Copy all people, classes and work to a new data folder or an empty database.",
         discussion: """
             Each side is a data folder, a URL such as postgres://user@host/database, or env:NAME for the URL in an \
-            environment variable. The copy is a consistent snapshot, so servers can keep running. Installed packs and \
-            terminal history are files in a data folder, and are not copied. Exits with 2 unless the copy is complete.
+            environment variable. The copy is a consistent snapshot, so servers can keep running. It includes the installed \
+            packs with their earlier editions, but no terminal history. Exits with 2 unless the copy is complete.
             """)
 
     @Argument(help: "The store to read. It is not changed.", completion: .directory)
@@ -26,6 +26,12 @@ struct CopyStore: ParsableCommand {
     @Argument(help: "A folder without a progress file, or an empty database.", completion: .directory)
     var to: String
 
+    @Option(
+        help: ArgumentHelp(
+            "If one side is a database: the data folder that has its packs. Defaults to your own.", valueName: "folder"),
+        completion: .directory)
+    var dataDir: String?
+
     @Flag(help: "Print a JSON object.")
     var json = false
 
@@ -33,12 +39,16 @@ struct CopyStore: ParsableCommand {
         let source: StoreLocation = try StoreArgument.copyLocation(from, role: "The source")
         let destination: StoreLocation = try StoreArgument.copyLocation(to, role: "The destination")
         let copy = try StoreCopy.run(from: source, to: destination)
-        try json ? Console.printJSON(copy) : Console.printClean([copy.summary])
-        guard case .folder(let folder) = source else { return }
-        let packs = InstalledPacks(dataFolder: URL(filePath: folder, directoryHint: .isDirectory))
-        guard case let names = packs.entries().map(\.name), !names.isEmpty else { return }
-        Console.warn(
-            "The packs that are installed in \(folder) were not copied: \(InstalledPacks.abridged(names)). "
-                + "Install them with shardlab add wherever the copy is used.")
+        let target = packs(of: destination)[0]
+        let names = Set(try packs(of: source).flatMap { try target.addEditions(from: $0) }).sorted()
+        if json { return try Console.printJSON(copy) }
+        let packLine = "Copied the \(inflected("pack", for: names.count)) \(InstalledPacks.abridged(names))."
+        try Console.printClean([copy.summary] + (names.isEmpty ? [] : [packLine]))
+    }
+
+    /// The packs that commands use with this store, those of its own data folder first.
+    private func packs(of location: StoreLocation) -> [InstalledPacks] {
+        guard case .folder(let folder) = location else { return InstalledPacks.searched(dataPath: dataDir) }
+        return InstalledPacks.searched(dataPath: folder)
     }
 }

@@ -35,13 +35,12 @@ extension InstalledPacks {
     }
 
     /// The staging folder in which the lock holder prepares or deletes a pack.
-    private var scratchPath: String { path + "/.scratch" }
+    var scratchPath: String { path + "/.scratch" }
 
     private func publish(_ name: String) throws {
         let target = path(of: name)
         guard FileFacts(target, isLink: true) != nil else { return try Self.move(scratchPath, to: target) }
-        let replaced = "\(replacedPath)/\(name)/\((replacedNumbers(of: name).last ?? 0) + 1)"
-        try FileManager.default.createDirectory(atPath: "\(replacedPath)/\(name)", withIntermediateDirectories: true)
+        let replaced = try newReplacedPath(of: name)
         if Self.exchange(scratchPath, target) { return try Self.move(scratchPath, to: replaced) }
         // NFS cannot exchange folders, so there the pack is missing for an instant.
         try Self.move(target, to: replaced)
@@ -53,9 +52,15 @@ extension InstalledPacks {
         }
     }
 
+    /// Where the pack's next earlier edition goes. Only the folders above it are created.
+    func newReplacedPath(of name: String) throws -> String {
+        try FileManager.default.createDirectory(atPath: "\(replacedPath)/\(name)", withIntermediateDirectories: true)
+        return "\(replacedPath)/\(name)/\((replacedNumbers(of: name).last ?? 0) + 1)"
+    }
+
     /// Takes the lock on the packs folder, waiting for other processes, and deletes what an interrupted one left
     /// behind.
-    private func lock() throws(PlainError) -> Int32 {
+    func lock() throws(PlainError) -> Int32 {
         do {
             // As for the progress store, only the owner may read the data folder.
             try FileManager.default.createDirectory(
@@ -71,7 +76,7 @@ extension InstalledPacks {
         return descriptor
     }
 
-    private func unlock(_ descriptor: Int32) {
+    func unlock(_ descriptor: Int32) {
         try? FileManager.default.removeItem(atPath: scratchPath)
         close(descriptor)
     }
@@ -83,7 +88,7 @@ extension InstalledPacks {
     }
 
     /// The file is on disk before the pack is published, so that a power failure leaves no empty files in it.
-    private static func write(_ bytes: [UInt8], to path: String) throws {
+    static func write(_ bytes: [UInt8], to path: String) throws {
         let file = URL(filePath: path)
         try FileManager.default.createDirectory(at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
         try Data(bytes).write(to: file, options: .withoutOverwriting)
@@ -92,7 +97,7 @@ extension InstalledPacks {
         try handle.synchronize()
     }
 
-    private static func move(_ source: String, to target: String) throws {
+    static func move(_ source: String, to target: String) throws {
         guard rename(source, target) == 0 else { throw failure }
     }
 
