@@ -89,7 +89,7 @@ struct Submit: ParsableCommand {
         for (work, labs) in everyone {
             for lab in labs {
                 do {
-                    let submission = try PreparedSubmission(work.attempts(on: lab), of: work, for: .storeOwner)
+                    let submission = try PreparedSubmission(work.attempts(on: lab), of: work, for: .otherLearner)
                     let written = try target.write(submission, force: force)
                     count += 1
                     // A closed pipe must not stop the remaining submissions from being written.

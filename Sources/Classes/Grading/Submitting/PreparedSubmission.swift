@@ -26,6 +26,8 @@ package struct PreparedSubmission {
     package enum Recipient: Sendable {
         /// Someone who can open the store, which holds the source anyway.
         case storeOwner
+        /// A learner for whom the store's owner writes it. The file has no source.
+        case otherLearner
         /// A learner who downloads it from a server. The file has no source.
         case visitor
     }
@@ -46,9 +48,11 @@ package struct PreparedSubmission {
                 of: ReplayedAttempt(attempt, work.store, editions, for: recipient).session,
                 name: name(attempt))
         }
-        // The source of a lab that was uploaded to a class is left out, since submissions may be returned to learners.
-        let hasSource: Bool =
-            try recipient == .storeOwner && !ClassStore(work.store).isPrivate(lab: attempts.best.header.lab)
+        // A store with classes is an instructor's, who may return the file to its learner.
+        let classes = ClassStore(work.store)
+        let hasSource =
+            try recipient == .storeOwner && classes.classes().isEmpty
+            && !classes.isPrivate(lab: attempts.best.header.lab)
         var text: String
         do {
             repeat {
