@@ -29,6 +29,18 @@ extension DataStore {
         return person
     }
 
+    /// For a change that cannot be undone. A former name is refused, because somebody else may be meant by it.
+    package func existingPerson(currentlyNamed name: String) throws(StoreError) -> Person {
+        let person = try existingPerson(named: name)
+        guard Self.id(in: name) == person.id || !Self.matching(name, among: [person], names: { [$0.name] }).isEmpty
+        else {
+            throw .rejected(
+                "\"\(name)\" is a former name of \(person.name). Use the current name, or \(Self.argument(id: person.id))."
+            )
+        }
+        return person
+    }
+
     /// The `Person.learner` for a name, or the name itself for a new learner.
     package func knownName(_ name: String) throws(StoreError) -> String { try person(named: name)?.learner ?? name }
 

@@ -16,6 +16,7 @@ struct Learners: ParsableCommand {
         ])
 
     static let nameHelp: ArgumentHelp = "The learner's name, a former name, or an id such as id:42."
+    static let currentNameHelp: ArgumentHelp = "The learner's current name, or an id such as id:42."
 }
 
 struct ListLearners: ParsableCommand {
@@ -61,17 +62,22 @@ struct MergeLearners: ParsableCommand {
         commandName: "merge", abstract: "Merge two learners who are the same person. This cannot be undone.",
         discussion: "All attempts, classes and links of the first learner move to the second.")
 
-    @Argument(help: "The learner to merge and remove.")
+    @Argument(help: "The current name or the id of the learner to merge and remove.")
     var from: String
 
-    @Argument(help: "The learner to keep.")
+    @Argument(help: "The current name or the id of the learner to keep.")
     var into: String
+
+    @OptionGroup var confirmation: ConfirmationOption
 
     @OptionGroup var data: DataFolder
 
     func run() throws {
         let store = try data.storeToChange()
-        let (source, target) = (try store.existingPerson(named: from), try store.existingPerson(named: into))
+        let source = try store.existingPerson(currentlyNamed: from)
+        let target = try store.existingPerson(currentlyNamed: into)
+        try confirmation.require(
+            "Merge \(store.nameAndAttempts(of: source)) into \(store.nameAndAttempts(of: target))?")
         try store.merge(person: source.id, into: target.id)
         store.reportChange()
         let attempts = counted(try store.summaries(learner: target.learner).count, "attempt")
@@ -98,19 +104,28 @@ struct DeleteLearner: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "delete", abstract: "Delete a learner and all of their work. This cannot be undone.")
 
-    @Argument(help: Learners.nameHelp)
+    @Argument(help: Learners.currentNameHelp)
     var learner: String
+
+    @OptionGroup var confirmation: ConfirmationOption
 
     @OptionGroup var data: DataFolder
 
     func run() throws {
         let store = try data.storeToChange()
-        let (person, classes) = (try store.existingPerson(named: learner), ClassStore(store))
+        let (person, classes) = (try store.existingPerson(currentlyNamed: learner), ClassStore(store))
         let rosters = try classes.memberships(of: person).map(\.labClass)
             .filter { try classes.roster(of: $0.id) != nil }
             .map { "The roster of \($0.name) was not changed. Replace it if they are listed there." }
+        try confirmation.require("Delete \(store.nameAndAttempts(of: person)) from \(store.name)?")
         try store.delete(person: person.id)
         store.reportChange()
         try Console.printClean(["Deleted \(person.name) and all of their work."] + rosters)
+    }
+}
+
+extension DataStore {
+    fileprivate func nameAndAttempts(of person: Person) throws -> String {
+        "\(person.name) (\(counted(try summaries(learner: person.learner).count, "attempt")))"
     }
 }
