@@ -26,7 +26,7 @@ package final class DriverPort: WireBackend, @unchecked Sendable {
         // Drivers always see a healthy router. When the attempt's router is down, their commands notice it.
         let router: [NodeDescription] = Sandbox(SandboxConfiguration(shards: 1), seed: 0)
             .describeNodes(includingMembers: false)
-        listener = try WireListener(backend: self, port: port, nodes: Array(router.prefix(1)))
+        listener = try WireListener(backend: self, port: port, nodes: Array(router.prefix(1)), isOwnerOnly: true)
     }
 
     package var connectionString: String { listener?.connectionString ?? "" }

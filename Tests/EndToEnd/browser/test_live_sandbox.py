@@ -1,9 +1,7 @@
 """The page of `shardlab sandbox --web`."""
 
-from urllib.parse import urlsplit
 
 from support.sandbox import Sandbox
-from support.visitor import Visitor
 
 MARKUP = "<img src=x onerror=alert(1)>"
 
@@ -34,10 +32,3 @@ def test_watching(browser, program, assert_accessible):
         status = page.request.get("/", headers={"Host": "other.example"}).status
         assert status == 421, f"A request for another host name got status {status}."
     page.get_by_text("The sandbox is not responding").wait_for()
-
-
-def test_page_of_a_sandbox_with_a_login_needs_its_link(program):
-    with Sandbox(program, "--web", "--user", "kim", "--password", "secret") as sandbox:
-        link = urlsplit(sandbox.ready["web"])
-        for path, status in ("/", 403), ("/?token=wrong", 403), (f"/?{link.query}", 200):
-            Visitor(link.port).request("GET", path, status=status)

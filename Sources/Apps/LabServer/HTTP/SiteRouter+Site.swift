@@ -9,6 +9,7 @@ extension SiteRouter {
         _ access: SiteAccess, _ authenticator: Authenticator, monitor: Monitor? = nil, metricsToken: MetricsToken? = nil
     ) -> SiteRouter {
         let router = SiteRouter()
+        router.isOwnerOnly = access == .owner
         let monitoring: MonitoringRoutes? = monitor.map { MonitoringRoutes(monitor: $0, token: metricsToken) }
         if let monitor {
             router.add(middleware: RequestLogMiddleware(metrics: monitor.requests))
@@ -31,9 +32,10 @@ extension SiteRouter {
         return router
     }
 
-    /// A router with the static files, which answers only this machine and has no sign-in.
+    /// A router with the static files, which answers only this machine's user and has no sign-in.
     package static func localWithoutStore() -> SiteRouter {
         let router = SiteRouter()
+        router.isOwnerOnly = true
         router.add(middleware: SecurityHeadersMiddleware())
         router.add(middleware: ErrorPageMiddleware())
         router.add(middleware: SecurityMiddleware(hosts: HostRule(.owner)))

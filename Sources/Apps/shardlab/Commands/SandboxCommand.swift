@@ -67,13 +67,11 @@ struct SandboxCommand: ParsableCommand {
     }
 
     private func servePage(of owner: SandboxOwner, _ listener: WireListener) throws {
-        let site = LiveSite(connectionString: listener.connectionString, isPrivate: access.user != nil) {
-            owner.snapshot()
-        }
+        let site = LiveSite(connectionString: listener.connectionString) { owner.snapshot() }
         let server = SiteServer(router: site.router(), address: ServerAddress.loopback)
         do throws(SiteServer.Failure) {
             try server.run(port: webPort ?? 0, orAnyFree: false) { port in
-                try? Console.print(greeting(listener, page: "http://\(ServerAddress.loopback):\(port)\(site.path)"))
+                try? Console.print(greeting(listener, page: "http://\(ServerAddress.loopback):\(port)/"))
                 if control { SandboxControl.start(for: owner) }
             }
         } catch {

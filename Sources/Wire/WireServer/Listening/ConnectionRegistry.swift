@@ -8,6 +8,7 @@ final class ConnectionRegistry: @unchecked Sendable {
     // Only the network thread uses it.
     private let backend: any WireBackend
     private let loop: any EventLoop
+    private let isOwnerOnly: Bool
     /// Nil once the listener is closed.
     var listener: WireListener?
     private(set) var nodes: [ServedNode] = []
@@ -17,9 +18,10 @@ final class ConnectionRegistry: @unchecked Sendable {
     var traffic = Traffic()
     private var bufferedBytes = 0
 
-    init(backend: any WireBackend, loop: any EventLoop) {
+    init(backend: any WireBackend, loop: any EventLoop, isOwnerOnly: Bool) {
         self.backend = backend
         self.loop = loop
+        self.isOwnerOnly = isOwnerOnly
     }
 
     func serve(_ node: NodeDescription, on socket: ListeningSocket) {
@@ -31,7 +33,8 @@ final class ConnectionRegistry: @unchecked Sendable {
                 .recvAllocator, value: AdaptiveRecvByteBufferAllocator(minimum: 2_048, initial: 2_048, maximum: 1 << 18)
             )
             .childChannelInitializer { [self] channel in
-                channel.eventLoop.makeCompletedFuture {
+                guard !isOwnerOnly || channel.isFromOwner else { return channel.close() }
+                return channel.eventLoop.makeCompletedFuture {
                     try channel.pipeline.syncOperations.addHandler(Connection(to: nodes[index], registry: self))
                 }
             }

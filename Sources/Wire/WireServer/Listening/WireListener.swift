@@ -34,15 +34,18 @@ package final class WireListener: Sendable {
 
     /// Starts listening on consecutive ports.
     ///
-    /// - Parameter port: the first node's port; 0 for any free port.
+    /// - Parameters:
+    ///   - port: the first node's port; 0 for any free port.
+    ///   - isOwnerOnly: whether to close the connections of this machine's other users.
     package init(
-        backend: any WireBackend, host: String = "127.0.0.1", port: Int, nodes: [NodeDescription]
+        backend: any WireBackend, host: String = "127.0.0.1", port: Int, nodes: [NodeDescription],
+        isOwnerOnly: Bool = false
     ) throws(ListenError) {
         let sockets: [ListeningSocket] = try ListeningSocket.adjacent(nodes.count, host: host, from: port)
         self.host = host
         endpoints = zip(nodes, sockets).map { Endpoint(node: $0.node, name: $0.name, port: $1.port) }
         setName = nodes.first?.hello["setName"]?.string
-        registry = ConnectionRegistry(backend: backend, loop: Self.loop)
+        registry = ConnectionRegistry(backend: backend, loop: Self.loop, isOwnerOnly: isOwnerOnly)
         onLoop { [self] registry in
             registry.listener = self
             for (node, socket) in zip(nodes, sockets) { registry.serve(node, on: socket) }

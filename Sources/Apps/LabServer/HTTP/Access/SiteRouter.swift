@@ -31,6 +31,8 @@ package final class SiteRouter {
         case hiddenNames
     }
 
+    /// Whether the site is only for the user who has started it. `SiteServer` checks that for each connection.
+    var isOwnerOnly = false
     private(set) var rules: [Route: Rule] = [:]
     private let router = Router(context: SiteContext.self, options: .autoGenerateHeadEndpoints)
 

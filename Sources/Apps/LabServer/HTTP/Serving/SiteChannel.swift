@@ -1,6 +1,8 @@
+import HTTPTypes
 import HummingbirdCore
 import Logging
 import NIOCore
+import WireServer
 
 /// An HTTP/1 channel that also closes connections accepted during shutdown.
 ///
@@ -20,6 +22,15 @@ struct SiteChannel: ServerChildChannel {
     }
 
     let http: HTTP1Channel
+    /// Whether to refuse the requests of this machine's other users.
+    let isOwnerOnly: Bool
+
+    private static let refusing = HTTP1Channel { _, writer, _ in
+        let response = Response.text(
+            "This server answers only the user who started it. For several users, run shardlab serve with --host.\n",
+            status: .forbidden)
+        try await writer.write(response: response.head, body: response.body)
+    }
 
     func setup(channel: any Channel, logger: Logger) -> EventLoopFuture<Connection> {
         do {
@@ -31,7 +42,8 @@ struct SiteChannel: ServerChildChannel {
     }
 
     func handle(value connection: Connection, logger: Logger) async {
-        await http.handle(value: connection.stream, logger: logger)
+        let isAllowed = !isOwnerOnly || connection.channel.isFromOwner
+        await (isAllowed ? http : Self.refusing).handle(value: connection.stream, logger: logger)
         withExtendedLifetime(connection) {}
     }
 }

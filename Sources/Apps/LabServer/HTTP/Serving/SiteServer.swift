@@ -32,6 +32,7 @@ package struct SiteServer: Sendable {
     }
 
     private let responder: SiteResponder
+    private let isOwnerOnly: Bool
     private let address: String
     private let monitor: Monitor?
     private let drainSeconds: Int
@@ -47,6 +48,7 @@ package struct SiteServer: Sendable {
         drainSeconds: Int = 0
     ) {
         responder = SiteResponder(router, publicURL: publicURL, logger: .server)
+        isOwnerOnly = router.isOwnerOnly
         (self.address, self.monitor, self.drainSeconds) = (address, monitor, drainSeconds)
     }
 
@@ -107,7 +109,8 @@ package struct SiteServer: Sendable {
         let running = Mutex<ServiceGroup?>(nil)
         let server = HTTPServerBuilder { responder in
             SiteChannel(
-                http: HTTP1Channel(responder: responder, configuration: .init(idleTimeout: .seconds(Self.idleSeconds))))
+                http: HTTP1Channel(responder: responder, configuration: .init(idleTimeout: .seconds(Self.idleSeconds))),
+                isOwnerOnly: isOwnerOnly)
         }
         let application = Application(
             responder: responder, server: server,
