@@ -46,7 +46,9 @@ extension ClassStore {
     /// How many personal links a person has, and how many sessions that have not expired.
     package func signIns(of person: PersonID, clock: Int64) throws(StoreError) -> (links: Int, sessions: Int) {
         try progress.read { db in
-            let links = try Int.fetchOne(db, sql: "SELECT COUNT(*) FROM link WHERE person = ?", arguments: [person])
+            let links = try Int.fetchOne(
+                db, sql: "SELECT COUNT(*) FROM link WHERE person = ? AND \(DataStore.isLinkCurrent(db))",
+                arguments: [person])
             let sessions = try Int.fetchOne(
                 db, sql: "SELECT COUNT(*) FROM session WHERE person = ? AND expires > ?", arguments: [person, clock])
             return (links ?? 0, sessions ?? 0)

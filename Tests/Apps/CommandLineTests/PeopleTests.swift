@@ -26,7 +26,7 @@ extension CommandLineTests {
             try #require(try shardlab("learners", "link", "--instructor").status == 0)
         }
 
-        @Test("Commands show the new name, and accept the old one")
+        @Test("Commands show the new name, and accept the old one unless they cannot be undone")
         func renamed() throws {
             try play("Luo")
             #expect(try shardlab("learners", "rename", "luo", "Lou Reed").output == "Renamed Luo to Lou Reed.\n")
@@ -45,7 +45,12 @@ extension CommandLineTests {
                     """)
             #expect(try shardlab("verify", "lou-reed-sample-shop.submission").status == 0)
             #expect(try shardlab("report", "sample/shop", "--learner", "Luo", "--json").output.contains("Lou Reed"))
-            #expect(try shardlab("learners", "delete", "Luo").output == "Deleted Lou Reed and all of their work.\n")
+            try play("Bo")
+            for command in [["delete", "Luo"], ["merge", "Luo", "Bo"], ["merge", "Bo", "Luo"]] {
+                #expect(try shardlab(["learners"] + command).error.contains("is a former name of Lou Reed"))
+            }
+            #expect(
+                try shardlab("learners", "delete", "lou reed").output == "Deleted Lou Reed and all of their work.\n")
         }
 
         @Test("After a merge the better attempt is submitted, and both can be continued")
@@ -88,6 +93,18 @@ extension CommandLineTests {
             }
         }
 
+        @Test("A file that an instructor writes for a learner lacks the lab's source")
+        func source() throws {
+            let solution = "```shell solution"
+            try play("Lou")
+            #expect(try submission(of: "Lou").contains(solution))
+            _ = try shardlab("submit", "--all", "-o", "all/")
+            #expect(try !shardlab.read("all/lou-sample-shop.submission").contains(solution))
+            #expect(try shardlab("verify", "all").status == 0)
+            try startClass()
+            #expect(try !submission(of: "Lou").contains(solution))
+        }
+
         @Test("The instructor does not count as a learner, so unnamed work still belongs to the only learner")
         func unnamed() throws {
             try play("me")
@@ -114,11 +131,11 @@ extension CommandLineTests {
                 String(link.output.trimmingPrefix("http://127.0.0.1:\(pages.port)").dropLast())
             }
             let links = try [shardlab("learners", "link", "Lou"), shardlab("learners", "link", "lou")].map(path)
-            #expect(try links.map { try pages.get($0).status } == [303, 303])
+            #expect(try links.map { try pages.get($0).status } == [200, 200])
             let new = try [
                 shardlab("learners", "link", "Lou", "--replace"), shardlab("learners", "link", "--instructor"),
             ]
-            #expect(try (links + new.map(path)).map { try pages.get($0).status } == [404, 404, 303, 303])
+            #expect(try (links + new.map(path)).map { try pages.get($0).status } == [404, 404, 200, 303])
             let elsewhere = try shardlab("learners", "link", "Lou", "--public-url", "https://labs.example.org/")
             #expect(elsewhere.output.hasPrefix("https://labs.example.org/me/"))
         }

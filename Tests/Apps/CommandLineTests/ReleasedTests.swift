@@ -69,7 +69,7 @@ extension CommandLineTests {
             }
         }
 
-        @Test("A personal link and a cookie of 0.2.0 still sign their learner in")
+        @Test("A personal link of 0.2.0 still signs its learner in")
         func links() throws {
             let shardlab = try shardlab("0.2.0")
             let running = try shardlab.start(["serve", "--port", "0", "--host", "127.0.0.1"])
@@ -80,11 +80,10 @@ extension CommandLineTests {
             let greeting = try running.greeting()
             var pages = try #require(PageReader(greeting: greeting))
             let token = "4EJUH39k-VcJBo7gn93p4g"
-            let cookie = "shardlab-\(pages.port)=\(token)"
             let link = try pages.get("/me/\(token)")
-            #expect(link.status == 303 && link.text.contains("shardlab-\(pages.port)="))
+            #expect(link.status == 303)
             #expect(try !pages.get("/").text.contains("Zoë Müller"))
-            pages.cookie = cookie
+            pages.cookie = String(try #require(link.text.firstMatch(of: /shardlab-\d+=[\w-]+/)).output)
             #expect(try pages.get("/").text.contains("Zoë Müller"))
         }
 

@@ -98,12 +98,12 @@ struct AccountTests {
         #expect(lab.version == "1" && lab.body.contains("&lt;i&gt;Kim") && !lab.body.contains("<i>Kim"))
     }
 
-    @Test("Programs can use one token as the link and as the cookie, as in version 0.2.0")
-    func oneToken() async throws {
+    @Test("A cookie does not work as a link, nor a link as a cookie")
+    func separateTokens() async throws {
         let site = try Site.shared()
         let token = try #require(await site.join("Kim")["Cookie"]).suffix(22)
-        #expect(try await site.isSignedIn(site.get("/me/\(token)").cookie))
-        #expect(try await site.isSignedIn(["Cookie": "shardlab-8137=\(site.link(of: "Kim"))"]))
+        #expect(try await site.get("/me/\(token)").status == 404)
+        #expect(try await !site.isSignedIn(["Cookie": "shardlab-8137=\(site.link(of: "Kim"))"]))
     }
 
     @Test(

@@ -61,7 +61,7 @@ final class MigrationTests {
         #expect(try rows("SELECT id FROM pack WHERE NOT is_legacy").isEmpty)
     }
 
-    @Test("Links and cookies still work, and their tokens are no longer in the folder")
+    @Test("Links still work, and their tokens are no longer in the folder")
     func links() throws {
         let links = try releasedLinks()
         try #require(links.count == 4)
@@ -70,7 +70,6 @@ final class MigrationTests {
         let contents = try files.map { try Data(contentsOf: $0) }
         for (name, token) in links {
             #expect(try store.person(withLink: token)?.name == name)
-            #expect(try store.person(withCookie: token, clock: 2_000_000_000)?.name == name)
             #expect(contents.allSatisfy { $0.range(of: Data(token.utf8)) == nil })
         }
     }
@@ -86,8 +85,8 @@ final class MigrationTests {
             }
         }
         #expect(try store.person(withLink: token) == ada)
-        _ = try store.replaceLinks(of: ada.id, clock: 1)
-        #expect(try store.person(withLink: token) == nil && store.person(withCookie: token, clock: 1) == nil)
+        try store.revokeAccess(of: ada.id)
+        #expect(try store.person(withLink: token) == nil)
     }
 
     @Test("A released backup that is restored under an open store is migrated", arguments: [true, false])

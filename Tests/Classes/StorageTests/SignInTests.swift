@@ -19,14 +19,26 @@ struct SignInTests {
         try store.read { try Int.fetchOne($0, sql: "SELECT COUNT(*) FROM \(table)") }
     }
 
-    @Test("A new link leaves the others valid, unless it replaces them")
+    @Test("A new link leaves the others valid, until access is revoked")
     func replacing() throws {
         let links = try (1...2).map { try store.addLink(for: ann.id, clock: $0) }
         let session = try store.startSession(for: ann.id, clock: 1)
         #expect(try links.map(store.person(withLink:)) == [ann, ann])
-        let new = try store.replaceLinks(of: ann.id, clock: 3)
+        try store.revokeAccess(of: ann.id)
+        let new = try store.addLink(for: ann.id, clock: 3)
         #expect(try (links + [new]).map(store.person(withLink:)) == [nil, nil, ann])
         #expect(try store.person(withCookie: session, clock: 3) == nil)
+    }
+
+    @Test("A server's link works for a day, and on another server only while its own has a lease")
+    func serverLink() throws {
+        let day: Int64 = 24 * 60 * 60
+        let links = try [day - 600, day].map { try store.addServerLink(for: ann.id, clock: WallTime.now() - $0) }
+        #expect(try links.map(store.person(withLink:)) == [ann, nil])
+        try store.write { try $0.execute(sql: "UPDATE link SET server = 'other'") }
+        #expect(try store.person(withLink: links[0]) == nil)
+        _ = try store.acquireLease("other", holder: "other", seconds: 600)
+        #expect(try links.map(store.person(withLink:)) == [ann, nil])
     }
 
     @Test("At the limit, the oldest link that was never opened is deleted")

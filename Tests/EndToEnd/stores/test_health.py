@@ -114,7 +114,7 @@ def test_full_disk(program):
 def test_server_starts_on_a_full_disk(program):
     program = ProgramWithFileLimit(program.path, program.folder)
     with lesson(program) as (server, learner):
-        link = server.instructor_link
+        link = program.output("learners", "link", "--instructor").strip()
     with ProgramOnFullDisk(program.path, program.folder).server() as server:
         assert "staff can read the grades" in server.log
         assert "Ada" in Visitor(server.port).sign_in(link).get(GRADES)

@@ -4,8 +4,8 @@ import SQLDatabase
 /// The session that a browser's cookie identifies.
 package struct BrowserSession: Sendable, Hashable {
     package let person: Person
-    /// In seconds since 1970. Nil if the cookie is the token of a link, which lasts until it is revoked.
-    package let expires: Int64?
+    /// In seconds since 1970.
+    package let expires: Int64
     /// The token of the personal link that this browser can show.
     package let link: String?
 }
@@ -17,15 +17,13 @@ extension DataStore {
         return try read { db in
             let query = """
                 SELECT learner.*, expires, link_key FROM session JOIN learner USING (person)
-                WHERE hash = ?1 AND expires > ?2
-                UNION ALL
-                SELECT learner.*, NULL, NULL FROM link JOIN learner USING (person) WHERE hash = ?1 AND is_cookie
+                WHERE hash = ? AND expires > ?
                 """
             guard let row = try Row.fetchOne(db, sql: query, arguments: [hash, clock]) else { return nil }
-            let expires: Int64? = try row.decode(forColumn: "expires")
-            let key: String? = try row.decode(forColumn: "link_key")
-            let link: String? = expires == nil ? token : key.map { Self.link(ofSession: token, key: $0) }
-            return BrowserSession(person: try Person(row), expires: expires, link: link)
+            let key = try row.decode(String?.self, forColumn: "link_key")
+            return BrowserSession(
+                person: try Person(row), expires: try row.decode(forColumn: "expires"),
+                link: key.map { Self.link(ofSession: token, key: $0) })
         }
     }
 
@@ -50,12 +48,17 @@ extension DataStore {
         }
     }
 
+    /// Starts a session that can show a new personal link, and returns the token for the cookie.
+    package func startSessionWithLink(for person: PersonID) throws(StoreError) -> String {
+        let clock = WallTime.now()
+        let token = try startSession(for: person, clock: clock)
+        try addLink(toSession: token, clock: clock)
+        return token
+    }
+
     /// Signs a person out of all browsers. Their links still work.
     package func endSessions(of person: PersonID) throws(StoreError) {
-        try write { db in
-            try db.execute(sql: "DELETE FROM session WHERE person = ?", arguments: [person])
-            try db.execute(sql: "UPDATE link SET is_cookie = FALSE WHERE person = ?", arguments: [person])
-        }
+        try write { try $0.execute(sql: "DELETE FROM session WHERE person = ?", arguments: [person]) }
     }
 
     /// Derives the link from the cookie and the stored key, so that neither a backup nor an old cookie reveals it.

@@ -13,15 +13,7 @@ extension DataStore {
         try write { db in try Self.addLink(for: person, clock: clock, db) }
     }
 
-    /// Revokes all of a person's links, ends all of their sessions, and returns the token of a new link.
-    package func replaceLinks(of person: PersonID, clock: Int64) throws(StoreError) -> String {
-        try write { db in
-            try Self.revokeAccess(of: person, db)
-            return try Self.addLink(for: person, clock: clock, db)
-        }
-    }
-
-    private static func addLink(for person: PersonID, clock: Int64, _ db: Database) throws -> String {
+    static func addLink(for person: PersonID, clock: Int64, _ db: Database) throws -> String {
         _ = try existingPerson(id: person, db)
         let token = Token.random()
         try insertLink(token, for: person, clock: clock, db)
@@ -39,12 +31,17 @@ extension DataStore {
             arguments: ["person": person, "kept": maxLinks - 1, "hash": Token.hash(token), "clock": clock])
     }
 
-    /// Finds the link's owner, and marks the link as opened.
+    /// Finds the link's owner, and marks the link as opened. Nil for an invitation, and for a link that has ended.
     package func person(withLink token: String) throws(StoreError) -> Person? {
         let hash = Token.hash(token)
         let found = try read { db -> (person: Person, wasOpened: Bool)? in
             try Row.fetchOne(
-                db, sql: "SELECT * FROM link JOIN learner USING (person) WHERE hash = ?", arguments: [hash]
+                db,
+                sql: """
+                    SELECT learner.*, was_opened FROM link JOIN learner USING (person)
+                    WHERE hash = ? AND NOT is_invitation AND \(Self.isLinkCurrent(db))
+                    """,
+                arguments: [hash]
             )
             .map { (try Person($0), try $0.decode(forColumn: "was_opened")) }
         }
@@ -78,12 +75,8 @@ extension DataStore {
         try session(withCookie: token, clock: clock)?.person
     }
 
-    /// A link that served as the cookie still works as a link.
     package func endSession(_ token: String) throws(StoreError) {
-        try write { db in
-            try db.execute(sql: "DELETE FROM session WHERE hash = ?", arguments: [Token.hash(token)])
-            try db.execute(sql: "UPDATE link SET is_cookie = FALSE WHERE hash = ?", arguments: [Token.hash(token)])
-        }
+        try write { try $0.execute(sql: "DELETE FROM session WHERE hash = ?", arguments: [Token.hash(token)]) }
     }
 
     /// Revokes all of a person's links and ends all of their sessions.

@@ -52,8 +52,7 @@ extension SQLiteSchema {
         ) WITHOUT ROWID;
         """
 
-    /// Only hashes of tokens are stored. Version 0.2.0 used a link's token as the cookie, which `is_cookie` still allows.
-    /// Its links are `is_legacy`.
+    /// Only hashes of tokens are stored. The links of version 0.2.0 are `is_legacy`.
     private static let signIn = """
         ALTER TABLE link RENAME TO old_link;
         CREATE TABLE link (

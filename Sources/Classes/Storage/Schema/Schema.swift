@@ -31,7 +31,8 @@ enum Schema {
             sql: [drafts, sharedAnswers, retakenDue, releases, offeredEditions, cases].joined(separator: "\n"),
             backfill: DataStore.markSharedAnswers),
         Migration(name: "assigned courses and start codes", sql: assignedCourses + "\n" + startCodes),
-        Migration(name: "one set of rules", sql: verifications + "\n" + legacyEditions),
+        Migration(
+            name: "one set of rules", sql: [verifications, legacyEditions, temporaryLinks].joined(separator: "\n")),
     ]
 }
 
@@ -56,6 +57,15 @@ extension Schema {
         UPDATE logic SET texts = '{"legacy":true,' || substr(texts, 2);
         ALTER TABLE pack ADD COLUMN is_legacy BOOLEAN NOT NULL DEFAULT FALSE;
         UPDATE pack SET is_legacy = TRUE;
+        """
+
+    /// See `DataStore.addServerLink` and `DataStore.addInvitation`. A link no longer works as a cookie.
+    static let temporaryLinks = """
+        ALTER TABLE link DROP COLUMN is_cookie;
+        ALTER TABLE link ADD COLUMN server TEXT;
+        ALTER TABLE link ADD COLUMN is_invitation BOOLEAN NOT NULL DEFAULT FALSE;
+        ALTER TABLE link ADD COLUMN inviter INTEGER REFERENCES learner(person) ON DELETE CASCADE;
+        CREATE INDEX link_by_inviter ON link (inviter);
         """
 
     /// See `Assignment.course`.

@@ -93,7 +93,7 @@ final class ManagedSite {
     func owner(ofLinkOn page: Site.Answer) throws -> Person? {
         #expect(page.headers[.cacheControl] == "no-store, no-transform")
         let token = try #require(page.body.firstMatch(of: /value="http:\/\/127.0.0.1:8137\/me\/(.*?)"/)).1
-        return try classes.progress.person(withLink: String(token))
+        return try classes.progress.person(withInvitation: String(token))
     }
 
     static func signIn(_ person: Person, _ classes: ClassStore) throws -> User {

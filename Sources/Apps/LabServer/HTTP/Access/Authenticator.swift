@@ -99,7 +99,7 @@ package final class Authenticator: Sendable {
         if LinkCookie.matches(token) { return try LinkCookie.account(with: token, in: classes) }
         let clock = WallTime.now()
         guard let session = try classes.progress.session(withCookie: token, clock: clock) else { return nil }
-        if let expires = session.expires, expires + renewalSeconds < clock + DataStore.sessionSeconds {
+        if session.expires + renewalSeconds < clock + DataStore.sessionSeconds {
             // A full disk must not keep anybody from reading their pages. The next request tries again.
             try? classes.progress.renewSession(token, clock: clock)
         }
@@ -118,7 +118,7 @@ package final class Authenticator: Sendable {
 
 /// How a site authenticates requests.
 package enum SiteAccess: Sendable, Equatable {
-    /// Everyone is the user of this machine, so only direct requests from this machine are answered.
+    /// There is no sign-in, so only direct requests from the user who has started the server are answered.
     case owner
     /// Learners join with a name and sign in with their personal link. The names are those that the server is
     /// known by, besides its IP addresses.

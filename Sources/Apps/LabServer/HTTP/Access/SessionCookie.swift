@@ -1,6 +1,5 @@
 import HTTPTypes
 package import Hummingbird
-import Storage
 
 /// The cookie that holds the token of a session.
 package enum SessionCookie {
@@ -29,15 +28,5 @@ extension SiteURL {
     /// A cookie for all pages of the site. Without `maxAge` it lasts until the browser is closed.
     func cookie(_ name: String, value: String, maxAge: Int? = nil) -> Cookie {
         Cookie(name: name, value: value, maxAge: maxAge, path: prefix + "/", secure: isSecure, sameSite: .lax)
-    }
-}
-
-extension DataStore {
-    /// Starts a session that can show a new personal link, and returns the token for the cookie.
-    func startSessionWithLink(for person: PersonID) throws -> String {
-        let clock = WallTime.now()
-        let token = try startSession(for: person, clock: clock)
-        try addLink(toSession: token, clock: clock)
-        return token
     }
 }

@@ -54,7 +54,7 @@ package struct ServerAddress: Sendable {
     private func personalLinks(at url: SiteURL, store: DataStore) throws -> [String] {
         let clock = WallTime.now()
         func link(_ person: Person) throws -> String {
-            Self.personalLink(token: try store.addLink(for: person.id, clock: clock), at: url.description)
+            Self.personalLink(token: try store.addServerLink(for: person.id, clock: clock), at: url.description)
         }
         try store.setServerAddress(url.description)
         let instructor = "Instructor: \(try link(ClassStore(store).setUp(clock: clock)))"

@@ -90,6 +90,17 @@ struct AccountPage {
     }
 
     /// The form is sent to the link that was opened.
+    static func invitation(for person: Person) -> String {
+        MessagePage.page(
+            "Sign in",
+            """
+            <p class="lead">This link is for <b translate="no">\(person.name)</b>, and works once. After signing in, you
+              get a personal link to keep.</p>
+            <form class="buttons" method="post"><button class="main">Sign in</button></form>
+            """)
+    }
+
+    /// The form is sent to the link that was opened.
     func askToSwitch(to person: Person) -> String {
         MessagePage.page(
             "Switch accounts?",

@@ -7,12 +7,13 @@ import Storage
 /// Signing in with a personal link, signing out, and a person's own settings.
 struct AccountRoutes: Sendable {
     enum Outcome: String, FormOutcome {
-        case renamed, replaced
+        case renamed, replaced, invited
 
         var text: String {
             switch self {
             case .renamed: "Your name has been changed."
             case .replaced: "Your earlier links no longer work. Save the new one below."
+            case .invited: "You are signed in. The link that you were sent no longer works, so save the one below."
             }
         }
     }
@@ -29,6 +30,9 @@ struct AccountRoutes: Sendable {
 
     static let path = "/account"
     static let signOutPath = "/sign-out"
+    private static let invalidLink = SiteError(
+        .notFound,
+        "This link is not valid, or no longer works. Copy the full link, or ask your instructor for a new one.")
 
     func add(to router: SiteRouter) {
         router.get(PersonalLink.route, for: .anyone) { try await signIn($0, $1) }
@@ -48,13 +52,9 @@ struct AccountRoutes: Sendable {
 
     private func signIn(_ request: Request, _ context: SiteContext) async throws -> Response {
         let link = context.parameters.get("token") ?? ""
-        let found = try await services.query { classes -> Person? in
-            // In version 0.2.0 the link and the cookie had the same token, so programs use either for both.
-            try classes.progress.person(withLink: link)
-                ?? classes.progress.person(withCookie: link, clock: WallTime.now())
-        }
-        guard let person = found, !authenticator.isSingleUser else {
-            throw SiteError(.notFound, "This link is not valid. Copy the full link, or ask your instructor for it.")
+        guard !authenticator.isSingleUser else { throw Self.invalidLink }
+        guard let person = try await services.query({ try $0.progress.person(withLink: link) }) else {
+            return try await acceptInvitation(link, request, context)
         }
         // Ask first: otherwise a link from somebody else would silently save this learner's work in the sender's account.
         if request.isReadOnly, let other = context.knownAccount?.person, other.id != person.id {
@@ -71,6 +71,25 @@ struct AccountRoutes: Sendable {
         return .seeOther(
             start ?? (person.isAdministrator ? ClassAddress.list : "/"),
             setting: SessionCookie.holding(token, context))
+    }
+
+    /// Only a form uses an invitation up, because mail scanners open the links in a message.
+    private func acceptInvitation(_ link: String, _ request: Request, _ context: SiteContext) async throws -> Response {
+        if request.isReadOnly {
+            guard let person = try await services.query({ try $0.progress.person(withInvitation: link) }) else {
+                throw Self.invalidLink
+            }
+            if let other = context.knownAccount?.person, other.id != person.id {
+                return .secretPage(try AccountPage(context).askToSwitch(to: person))
+            }
+            return .secretPage(AccountPage.invitation(for: person))
+        }
+        guard let token = try await services.query({ try $0.progress.acceptInvitation(link) }) else {
+            throw Self.invalidLink
+        }
+        var response = Response.seeOther(Self.path, notice: Outcome.invited)
+        response.setCookie(SessionCookie.holding(token, context))
+        return response
     }
 
     private func signOut(_ request: Request, _ context: SiteContext) async throws -> Response {

@@ -4,14 +4,14 @@ import LabServer
 import LabViews
 import Storage
 
-/// Shows a new personal link to pass on. The form responds with it directly, because the token is not stored.
+/// Shows a new invitation to pass on. The form responds with it directly, because the token is not stored.
 struct IssuedLink {
     let person: Person
     private let url: String
 
-    /// Creates an additional link.
     init(for person: Person, _ request: StaffRequest) throws {
-        let token = try request.classes.progress.addLink(for: person.id, clock: request.now)
+        let token = try request.classes.progress.addInvitation(
+            for: person.id, from: request.visitor.id, clock: request.now)
         self.person = person
         url = request.context.absoluteURL("/me/\(token)")
     }
@@ -23,7 +23,7 @@ struct IssuedLink {
         """
         <section class="confirmation card">
           <h1>\(title)</h1>
-          <p>Send it privately. Anyone who opens it is signed in as this person.</p>
+          <p>Send it privately. It signs this person in once, and then shows them a permanent link of their own.</p>
           \(Markup.copyable(url, label: "Personal link"))
           <p class="dim">The link is only shown once. You can create another one at any time.</p>
           <p class="buttons"><a class="button main" href="\(url: back)">Done</a></p>

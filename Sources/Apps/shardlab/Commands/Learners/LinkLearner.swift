@@ -9,12 +9,15 @@ import SystemIO
 struct LinkLearner: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "link", abstract: "Print a new link that signs a person in to the class server.",
-        discussion: "Earlier links keep working, unless you add --replace.")
+        discussion: """
+            A link for a name works once, and then shows that person a permanent link of their own. Earlier links keep \
+            working, unless you add --replace.
+            """)
 
     @Argument(help: Learners.nameHelp)
     var learner: String?
 
-    @Flag(help: "Print a link for the instructor, like the one that shardlab serve prints.")
+    @Flag(help: "Print a permanent link for the instructor.")
     var instructor = false
 
     @Flag(help: "Revoke the person's other links, and sign them out of all browsers.")
@@ -40,8 +43,11 @@ struct LinkLearner: ParsableCommand {
         let store = try existing ?? DataStore()
         let clock = WallTime.now()
         let person = try learner.map { try store.existingPerson(named: $0) } ?? ClassStore(store).setUp(clock: clock)
-        let token =
-            try replace ? store.replaceLinks(of: person.id, clock: clock) : store.addLink(for: person.id, clock: clock)
+        let token = try store.transaction {
+            if replace { try store.revokeAccess(of: person.id) }
+            if instructor { return try store.addLink(for: person.id, clock: clock) }
+            return try store.addInvitation(for: person.id, from: nil, clock: clock)
+        }
         store.reportChange()
         let server = try publicURL ?? store.serverAddress() ?? "http://localhost:\(PortOption.defaultPort)"
         try Console.print(ServerAddress.personalLink(token: token, at: server))
