@@ -95,14 +95,14 @@ extension CommandLineTests {
 
         @Test("A file that an instructor writes for a learner lacks the lab's source")
         func source() throws {
-            let solution = "```shell solution"
+            let text = "Insert one item."
             try play("Lou")
-            #expect(try submission(of: "Lou").contains(solution))
+            #expect(try submission(of: "Lou").contains(text))
             _ = try shardlab("submit", "--all", "-o", "all/")
-            #expect(try !shardlab.read("all/lou-sample-shop.submission").contains(solution))
+            #expect(try !shardlab.read("all/lou-sample-shop.submission").contains(text))
             #expect(try shardlab("verify", "all").status == 0)
             try startClass()
-            #expect(try !submission(of: "Lou").contains(solution))
+            #expect(try !submission(of: "Lou").contains(text))
         }
 
         @Test("The instructor does not count as a learner, so unnamed work still belongs to the only learner")

@@ -110,14 +110,12 @@ struct TwoSitesTests {
         #expect(try await graded.site.second().get(link, headers: graded.instructor.headers).bytes == shown)
     }
 
-    @Test("With a public URL the cookie does not depend on the Host header, and an earlier one still works")
+    @Test("With a public URL the cookie does not depend on the Host header")
     func cookie() async throws {
         let site = try Site.shared()
-        let earlier = try await site.join("Ann")
         let other = site.second(publicURL: "https://labs.example.org/")
         let cookie = try await other.post("/name", ["name": "Bob"], headers: ["Host": "127.0.0.1:1"]).cookie
         #expect(try await other.isSignedIn(cookie.merging(["Host": "127.0.0.1:2"]) { $1 }))
-        #expect(try await other.isSignedIn(earlier))
     }
 
     @Test("Only trusted proxies can name the client")

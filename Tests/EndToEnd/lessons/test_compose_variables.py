@@ -137,7 +137,7 @@ def test_a_converted_lab_and_its_pack_have_only_the_variables_that_it_reads(prog
 def test_pack_refuses_a_variable_that_no_service_reads(program, name):
     write_files(program.folder / "labs/shop", {
         "a.md": "---\ntitle: A\nsandbox: { compose: compose.yaml }\n---\n\n## Read {.reading}\n\nText.\n",
-        "compose.yaml": json.dumps({"services": {"db": {"image": "mongo", "env_file": "app.env"}}}),
+        "compose.yaml": json.dumps({"services": {"db": {"image": "mongo:${TAG:-8}", "env_file": "app.env"}}}),
         "app.env": "MONGO_INITDB_DATABASE=shop\n"})
     program.output("pack", "-o", "clean.labs")
     write_files(program.folder / "labs/shop", {name: "PAYMENT_KEY=private\n"})

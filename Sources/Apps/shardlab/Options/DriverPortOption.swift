@@ -8,7 +8,7 @@ struct DriverPortOption: ParsableArguments {
     @Option(
         name: .customLong("driver-port"),
         help: ArgumentHelp(
-            "Let your MongoDB drivers on this machine connect to the lab on this port. Use 0 for any free port.",
+            "Let MongoDB drivers on this machine connect to the lab on this port. Use 0 for any free port.",
             valueName: "port"))
     var number: Int?
 
