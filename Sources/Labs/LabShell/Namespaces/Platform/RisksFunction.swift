@@ -3,8 +3,11 @@ import LabSandbox
 import PlatformCore
 import Signatures
 
+/// Stored editions may pass `all`, which has no effect.
+private let riskOptions: [MethodOption] = [MethodOption("all", .flag, "", isHidden: true)]
+
 let risksFunction: Method = Method(
-    "risks", [], .reads, "What would be reckless in production, the worst first.",
+    "risks", [.options(riskOptions).optional], .reads, "What would be reckless in production, the worst first.",
     example: "risks().map(risk => risk.message)",
     fields: ["id": "the kind of risk", "subject": "what it concerns", "message": "the figures and the advice"]
 ) { machine, call in
