@@ -18,7 +18,7 @@ extension LabReport {
         self.init(untested: LabPath.id(of: path), path: path, problems: problems)
     }
 
-    /// Adds lint's errors in a lab that passes. They are warnings, because earlier releases passed such a lab.
+    /// Adds lint's errors in a lab that passes. They are warnings here, because the lab can still be solved.
     mutating func warn(of diagnostics: [Diagnostic]) {
         guard passed else { return }
         let problems = diagnostics.filter { $0.severity == .error && LabPath.id(of: $0.origin) == lab }

@@ -55,7 +55,7 @@ struct ImageLintTests {
         #expect(found.first?.sentences.contains(words) == true, "\(found.map(\.rendered))")
     }
 
-    @Test func isAWarningWhereAReleaseAcceptedAnImage() {
+    @Test func aMissingImageIsAnErrorInEveryText() {
         let text = """
             ![A shard](1.png)
 
@@ -82,11 +82,11 @@ struct ImageLintTests {
         #expect(parsed.isPlayable)
         #expect(parsed.lab?.imagePaths == (0...6).map { "\($0).png" })
         #expect(Self.found(parsed).map(\.line) == [9, 16, 19, 23, 25, 26, 29])
-        #expect(Self.found(parsed).filter { $0.severity == .error }.map(\.line) == [16, 19])
+        #expect(Self.found(parsed).allSatisfy { $0.severity == .error })
 
         let course = "---\ntitle: x\nlabs: [t/lab]\nmodes: [lab]\nstory: '![](a.png)'\n---\n\n![A shard](1.png)\n"
         let inCourse = Linter().diagnostics(of: parseCourse(bytes: Array(course.utf8), path: "c.md", files: Self.files))
-        #expect(inCourse.map { "\($0.line) \($0.severity)" } == ["5 warning", "8 warning"])
+        #expect(inCourse.map { "\($0.line) \($0.severity)" } == ["5 error", "8 error"])
 
         let bytes = Array("---\ntitle: x\n---\n\n## t.a\n\n![A shard](a.png)\n\n### Tips\n\n- ![A shard](1.png)\n".utf8)
         let inTip = Linter().diagnostics(of: parseEnhancements(bytes: bytes, path: "e.md", files: Self.files))

@@ -41,7 +41,7 @@ extension Session {
         }
     }
 
-    /// - Parameter includesLesson: Whether to include the failures that the lab asks for, as 0.9.0 did.
+    /// - Parameter includesLesson: Whether to include the failures that the lab asks for.
     package func mistakes(in effects: [Effect], includesLesson: Bool = false) -> [MadeMistake] {
         guard !hasGivenUp(step: stepNumber) else { return [] }
         let counts = includesLesson || !followsLesson(in: effects)

@@ -87,11 +87,9 @@ package struct LabTest: Sendable {
     package func report(_ parts: [[ProofResult]]) -> LabReport {
         var results = AdviceTest.settle(parts.flatMap { $0 })
         // One fully guided step is allowed.
-        let shown = results.indices.filter { results[$0].kind == .shownCommandsOnly }
-        let findings: [Int] = shown.filter { !results[$0].passed } + shown.filter { results[$0].warning != nil }
+        let findings = results.indices.filter { results[$0].kind == .shownCommandsOnly && !results[$0].passed }
         for guided in findings where results[guided].stepNumber == results[findings[0]].stepNumber {
             results[guided].failure = nil
-            results[guided].warning = nil
             results[guided].subject = Self.guided
         }
         // A command that several cases share is needed if one of them needs it.

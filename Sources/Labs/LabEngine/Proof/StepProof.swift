@@ -266,15 +266,14 @@ extension StepProof {
 
     /// Tests that the step is not fully guided: revealing every blank and running the shown commands must not pass it.
     ///
-    /// A step with a question is never fully guided, because commands do not answer it. Predictions never block a step,
-    /// but earlier releases counted them as questions, so a step with one gets only a warning.
+    /// A step with a question is never fully guided, because commands do not answer it. A prediction does not count,
+    /// because it never blocks a step.
     func shownCommandsOnly() -> ProofResult {
-        let found = result(
+        result(
             .shownCommandsOnly, "the shown commands", line: step.line,
             failure: step.quizzes.allSatisfy(\.predict) && shownCommandsSolveTasks
                 ? "The shown commands alone pass this step, and another step is already fully guided. Show fewer commands, and move the rest to a `shell solution`."
                 : nil)
-        return step.quizzes.isEmpty ? found : found.asWarning
     }
 
     /// Whether the step has checks or files, and the shown commands with their blanks revealed get all of them right.

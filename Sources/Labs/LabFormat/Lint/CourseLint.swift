@@ -25,7 +25,7 @@ extension Linter {
         }
         checkOptionalLabs(of: course, findings)
         ProseSyntax.check(course, index: index, findings)
-        Images.check(course.texts, in: parsed.files, findings, wasChecked: false)
+        Images.check(course.texts, in: parsed.files, findings)
         InvisibleMarks.check(source, beside: parsed.diagnostics, findings)
         return (parsed.diagnostics + findings.diagnostics).sorted()
     }

@@ -14,7 +14,7 @@ package struct Rule: Sendable, Hashable {
         self.severity = severity
     }
 
-    /// The same rule as a warning, for a case that a released version accepted.
+    /// The same rule as a warning, for a case that may be intended.
     var asWarning: Rule { Rule(name, at: place, summary, severity: .warning) }
 
     /// The same rule as an error, for a case that is certainly a mistake.

@@ -19,7 +19,7 @@ extension Fields {
         } else if isVerbatim, text.contains(" "), !source.bytes[end..<hash].contains(Byte.tab) {
             rule = .yamlComment
         } else {
-            // Released versions accept these, so they cannot become errors.
+            // These may be intended comments, and an error would keep the lab from loading.
             guard isProse || isNumberSign || text.contains(" ") else { return }
             rule = Rule.yamlComment.asWarning
         }

@@ -6,7 +6,7 @@ import SystemIO
 ///
 /// The archives before 0.7.0 have only the labs whose edition changed in the following release.
 package final class ReleasedLabs: Sendable {
-    /// That of 0.13.0.
+    /// The behaviour number of 0.13.0, the last release with legacy labs.
     private static let lastLegacyBehaviour = 22
 
     package let version: String

@@ -237,17 +237,15 @@ struct TeachingTests {
         #expect(try report(second).failures.map(\.stepNumber) == [2])
     }
 
-    @Test("A second guided step with a prediction gets a warning")
+    @Test("A second guided step fails although it has a prediction")
     func skippedPredictions() throws {
         let predicted = Self.step + "\n```quiz points=0\nask: How many?\npredict: true\nanswer: 1\n```\n\n"
         let first = Sample.head + predicted.replacing("NAME", with: "a")
-        func warned(_ text: String) throws -> [Int?] {
-            let report = try report(text)
-            #expect(report.failures == [])
-            return report.results.filter { $0.kind == .shownCommandsOnly && $0.warning != nil }.map(\.stepNumber)
+        func failed(_ text: String) throws -> [Int?] {
+            try report(text).results.filter { $0.kind == .shownCommandsOnly && !$0.passed }.map(\.stepNumber)
         }
-        #expect(try warned(first) == [])
-        #expect(try warned(first + predicted.replacing("NAME", with: "b")) == [2])
-        #expect(try warned(first + Self.step.replacing("NAME", with: "b")) == [1])
+        #expect(try failed(first) == [])
+        #expect(try failed(first + predicted.replacing("NAME", with: "b")) == [2])
+        #expect(try failed(first + Self.step.replacing("NAME", with: "b")) == [2])
     }
 }

@@ -15,10 +15,7 @@ struct Images: LabRule {
         check(linted.texts, in: linted.files, linted.findings)
     }
 
-    /// `wasChecked` is false for a kind of file in which released versions accepted any image.
-    static func check(
-        _ texts: @autoclosure () -> [LabText], in files: LabFiles, _ findings: Findings, wasChecked: Bool = true
-    ) {
+    static func check(_ texts: @autoclosure () -> [LabText], in files: LabFiles, _ findings: Findings) {
         let source = findings.source
         let markers: [StaticString] = ["![", "<i", "<I"]
         guard markers.contains(where: { source.contains($0, in: source.bytes.indices) }) else { return }
@@ -29,10 +26,7 @@ struct Images: LabRule {
             let (images, broken) = (text.images, BrokenImages.all(in: text.markdown))
             guard !images.isEmpty || !broken.isEmpty else { continue }
             let places = TextOffsetMap(text, in: source)
-            for image in images where !findings.isFull {
-                let offset = places[image.offset]
-                rule.check(image, at: offset, isWarning: !wasChecked || rule.wasAccepted(image, in: text, at: offset))
-            }
+            for image in images where !findings.isFull { rule.check(image, at: places[image.offset]) }
             for image in broken {
                 let message = "This is shown as text, because it is not valid image syntax"
                 findings.report(Rule.imageFile.asWarning, at: places[image.offset], message, image.remedy)
@@ -46,19 +40,10 @@ struct Images: LabRule {
         if results.values.contains(.failure(.file(.missing))) { listing = files.listing() }
     }
 
-    /// Whether released versions accepted this image. They did not check images in values, headings and footnotes, or
-    /// those defined beyond a fenced block.
-    private func wasAccepted(_ image: ProseReference, in text: LabText, at offset: Int) -> Bool {
-        let source = findings.source
-        let line = source.line(source.lineNumber(at: offset)).lowerBound
-        return text.kind == .value || source.hasText("## ", at: line) || source.hasText("[^", at: line)
-            || (text.definitions.contains(image.destination) && !text.markdown.contains(image.destination))
-    }
-
-    private mutating func check(_ image: ProseReference, at offset: Int, isWarning: Bool) {
+    private mutating func check(_ image: ProseReference, at offset: Int) {
         let findings = findings
         func report(_ rule: Rule, _ words: (message: String, remedy: String)) {
-            findings.report(isWarning ? rule.asWarning : rule, at: offset, words.message, words.remedy)
+            findings.report(rule, at: offset, words.message, words.remedy)
         }
         let description = image.text.trimmed
         let remedy = "Describe what it shows, for screen readers and the terminal"

@@ -122,7 +122,7 @@ private struct ShellReader {
         }
     }
 
-    /// Earlier releases did not read `rows`, so its mistakes are warnings.
+    /// Mistakes in `rows` are warnings, because they affect no verdict.
     func rows(of block: ViewBlock, declared: Set<String>? = nil) {
         guard let rows = block.settings.first(where: { $0.key == "rows" }) else { return }
         let offset = rows.offset + (linted.source.hasText(rows.value, at: rows.offset + 1) ? 1 : 0)
@@ -222,7 +222,7 @@ private struct ShellReader {
         }
     }
 
-    /// Earlier releases did not evaluate advice, so its mistakes are warnings.
+    /// Mistakes in advice are warnings, because they affect no verdict.
     private func advice(of block: CheckBlock, _ assertions: Assertions) {
         let text = substituted(MappedText(block.source, in: linted.source))
         let declared = assertions.declared.union(linted.lab.cases.isEmpty ? [] : [Advice.causeKnown])

@@ -54,7 +54,7 @@ extension Platform {
         return Self.reply(changed, to: options)
     }
 
-    /// Settings of `autoScaling` that are not simulated are no error, because released labs may pass them.
+    /// Settings of `autoScaling` that are not simulated are no error, because real configurations have them.
     private static func reply(_ cluster: AtlasCluster, to options: Options) -> BSONValue {
         let settings = options.document["autoScaling"]?.document?.keys ?? []
         guard let ignored = settings.first(where: { $0 != "diskGBEnabled" }) else { return .document(cluster.document) }

@@ -103,13 +103,6 @@ final class PlanRun {
                 if !dropsOrphans || !source.isOrphan(document, in: part) { _ = try emit(document) }
                 return false
             }
-        case .union:
-            var seen: Set<KeyString> = []
-            for (input, figures) in zip(stage.inputs, own.inputs) where isWanted {
-                try run(input, figures, demand.below(stage)) { (document) throws(CommandError) in
-                    try seen.insert(KeyString(document["_id"] ?? .null)).inserted ? emit(document) : true
-                }
-            }
         case .branches(let scan): try walk(scan, own, emit)
         case .fetch(let matcher):
             try read { (document) throws(CommandError) in

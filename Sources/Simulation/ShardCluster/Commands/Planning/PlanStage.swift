@@ -12,7 +12,6 @@ struct PlanStage {
         case countKeys(IndexScan)
         /// Finds and fetches one document in a single stage.
         case lookUp(IndexScan, fetches: Bool, dropsOrphans: Bool)
-        case union
         case branches(BranchScan)
         case fetch(Matcher?)
         case dropOrphans
@@ -87,7 +86,7 @@ struct PlanStage {
             var express = BSONDocument([keys, ("docsExamined", .integer(figures.totalDocuments))])
             express.append(fieldsOf: write.figures(figures, isExpress: true))
             return express
-        case .nothing, .union, .branches, .sort, .skip, .limit, .pass: return [:]
+        case .nothing, .branches, .sort, .skip, .limit, .pass: return [:]
         }
     }
 }
