@@ -100,7 +100,7 @@ def test_mutants_spare_shown_commands(author):
 def test_advice_lists_conditions_that_no_wrong_answer_or_shortcut_tests(author, separator):
     conditions = ["db.prices.countDocuments({ eur: 4 }) == 0", "db.prices.countDocuments() == 2", "sh.getBalancerState()"]
     solution = block("shell solution", "db.prices.updateOne({ _id: 2 }, { $set: { eur: 3 } })")
-    author.save(lab(PRICES + block('check "Cheaper"', separator.join(conditions)) + solution))
+    author.save(lab(PRICES + block('check "Cheaper"', separator.join(conditions)) + solution, "documents: open\n"))
     report = author.run("test", LAB, "--strict", "--advice")
     assert [condition for condition in conditions if condition in report] == conditions[2:]
 

@@ -58,7 +58,7 @@ def shell(program):
 
 
 def start_set(shell, hosts, options="--bind_ip_all"):
-    shell.output(f"for h in {hosts}; do ssh $h 'mkdir -p /data/db && mongod --replSet r {options} &'; done")
+    shell.output(f"for h in {hosts}; do ssh $h 'mkdir -p /data/db && mongod --replSet r {options} &'; done; sleep 5")
     members = [{"_id": index, "host": f"{host}:27017"} for index, host in enumerate(hosts.split())]
     shell.output(f"ssh a mongosh <<EOF\nrs.initiate({{ _id: 'r', members: {members} }})\nEOF")
     shell.output("sleep 20")
@@ -178,9 +178,10 @@ def test_a_member_copies_its_data_again_after_its_directory_is_moved_aside(shell
     shell.output("mongosh 'mongodb://a,b,c/shop?replicaSet=r' --eval 'db.orders.insertOne({})'")
     count = "mongosh c/shop --quiet --eval 'db.orders.countDocuments()'"
     start = "mongod --replSet r --bind_ip_all --logpath mongod.log --fork; sleep 30"
-    shell.output("ssh c\npkill mongod; mv /data/db /data/old")
+    shell.output("ssh c\npkill mongod; sleep 20; mv /data/db /data/old")
     assert "WiredTiger" in shell.output("ls /data/old")
-    assert "not found" in shell.error(start)
+    shell.error(start)
+    assert "not found" in shell.output("tail mongod.log")
     assert "sandbox" in shell.error("mv /data/old/WiredTiger /tmp")
     assert "Directory not empty" in shell.error("mkdir -p /tmp/old/x; mv /data/old /tmp")
     assert "inside" in shell.error("mv /data /data/old")

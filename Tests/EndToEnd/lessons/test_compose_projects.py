@@ -159,6 +159,6 @@ def test_learners_cannot_read_a_labs_private_variables(program, name):
     write_files(program.folder, {"compose.yaml": json.dumps({"services": {"db": service}}), name: VARIABLES, "example": "APP_KEY=\n"})
     with HostShell.in_lab(program, compose="compose.yaml") as shell:
         shell.output("docker compose up -d")
-        assert json.loads(shell.output(SHOW_VARIABLES)) == {"HOSTNAME": "db", "MONGO_NAME": "shop"}
+        assert json.loads(shell.output(SHOW_VARIABLES)) == {"HOSTNAME": "db"}
         for line in (f"cat {name}", f"docker exec db cat /app/{name}", "docker exec db cat /mounted"):
             assert "private" not in shell.error(line)
