@@ -11,6 +11,8 @@ struct Remove: ParsableCommand {
     @Argument(help: "The pack's name, as shardlab list --packs shows it.", completion: .packs)
     var pack: String
 
+    @OptionGroup var confirmation: ConfirmationOption
+
     @OptionGroup var data: PackFolder
 
     func run() throws {
@@ -18,6 +20,9 @@ struct Remove: ParsableCommand {
         let installed = stores.map { $0.entries().map(\.name) }
         if !installed[0].contains(pack), installed.last?.contains(pack) == true {
             throw PlainError("The pack \(pack) is installed in your own data folder. Omit --data-dir to remove it.")
+        }
+        if installed[0].contains(pack) {
+            try confirmation.require("Remove the pack \(pack) with all its earlier editions?")
         }
         try stores[0].remove(pack)
         try Console.printClean(["Removed the pack \(pack). Work on its labs is kept."])
