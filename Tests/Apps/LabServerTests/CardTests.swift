@@ -89,7 +89,7 @@ struct CardTests {
     }
 
     @Test func anErrorThatTheLabExpectsIsAReply() async throws {
-        let card = try await card("sh.addShard(7)   // mutant ok: it fails", after: ":1")
+        let card = try await card("sh.addShard(7)   // fails: string", after: ":1")
         #expect(card.contains("data-reply") && card.contains("takes a string") && !card.contains("data-failed"))
     }
 

@@ -29,7 +29,7 @@ SAMPLES = [
         database: shop
         scenario: fixed
         documents: fixed
-        rejects: [harm]
+        rejects: [no-headroom]
         data: [DATA]
         prerequisites: [scale-out/overview]
         rules: [Add shards early.]

@@ -6,7 +6,9 @@ import Testing
 /// How a tier's memory and a disk's IOPS affect latency as the data grows.
 @Suite struct TierLatencyTests {
     /// The median batch latency in seconds, at nine reads per insert, on `thousands` thousand documents of 1 KB.
-    private func median(_ tier: String, thousands: Int32, models: ModelOptions = ModelOptions()) throws -> Double {
+    private func median(_ tier: String, thousands: Int32, hasFilesystemCache: Bool = false) throws -> Double {
+        var models = ModelOptions()
+        models.hasFilesystemCache = hasFilesystemCache
         var world = World(shards: 1, tier: tier, models: models)
         try world.call(
             "load.start",
@@ -35,12 +37,10 @@ import Testing
     }
 
     @Test func theFilesystemCacheServesWhatFitsInMemory() throws {
-        var models = ModelOptions()
-        models.hasFilesystemCache = true
-        let seconds = try ["M10", "M20", "M30"].map { try median($0, thousands: 2_400, models: models) }
+        let seconds = try ["M10", "M20", "M30"].map { try median($0, thousands: 2_400, hasFilesystemCache: true) }
         #expect(seconds[0] > 1.5 * seconds[1])
         #expect(seconds[1] == seconds[2])
-        var world = World(models: models)
+        var world = World()
         #expect(try world.call("cluster.tiers").array?[1].document?["totalCacheGB"] == 3.2)
     }
 

@@ -131,7 +131,7 @@ extension StepProof {
     private static let exception: String = "If it is intended, add `// controls ok: reason` to the check."
 
     private func finding(about settings: TrySettings, in check: CheckPlan, failure: String) -> ProofResult {
-        var found = result(.controls, settings.input.line(), line: check.line, failure: failure)
+        var found = scenarioResult(.controls, settings.input.line(), line: check.line, failure: failure)
         found.noteLine = check.noteLine(for: .controls)
         return found
     }

@@ -28,10 +28,6 @@ extension StepProof {
     /// - Parameter end: The state after that solution.
     func damagedSolutions(solvedAt end: Session) -> [ProofResult] {
         guard !step.checks.isEmpty, step.points > 0, end.hasPassed(step: step.number) else { return [] }
-        return damagedDocuments(solvedAt: end) + memberLeftDown(solvedAt: end)
-    }
-
-    private func damagedDocuments(solvedAt end: Session) -> [ProofResult] {
         guard !entry.plan.lab.fixesDocuments else { return [] }
         let remedy = "Remove `documents: open` from the front matter."
         for collection in entry.state.documents.collections {
@@ -63,22 +59,6 @@ extension StepProof {
             }
         }
         return []
-    }
-
-    private func memberLeftDown(solvedAt end: Session) -> [ProofResult] {
-        let sets = end.state.sandbox.cluster.shards.filter { $0.state != .removed }.map(\.replicaSet)
-        // A smaller set cannot fail over anyway, and one with a member down is the subject of its step.
-        guard let set = sets.first(where: { $0.members.count { $0.isDataBearing } >= 3 }),
-            set.members.allSatisfy({ $0.isResponsive || !$0.isConfigured }),
-            let member = set.members.last(where: { $0.isDataBearing && !$0.isPrimary })
-        else { return [] }
-        var session = end
-        let effects = session.perform(.command("faults.kill(\(ExtendedJSON.relaxed(.string(member.host))))"))
-        guard effects.allSatisfy({ $0.failureText == nil }), goesUnnoticed(in: session, solvedAt: end) else {
-            return []
-        }
-        let remedy = "Add `rejects: [member-down]` to the step."
-        return [warning(about: "leaving \(member.host) down", remedy: remedy)]
     }
 
     /// Whether the review has no further risk, and a check would find what it finds after the solution.

@@ -31,7 +31,7 @@ extension StepProof {
                 guard let inputs = gains[index] else { return nil }
                 let failure: String =
                     "The check \"\(check.title)\" earns points after \(Self.text(inputs)). \(remedy(for: shortcut))"
-                var found = result(.shortcut, shortcut.name, line: check.line, failure: failure)
+                var found = scenarioResult(.shortcut, shortcut.name, line: check.line, failure: failure)
                 found.noteLine = check.noteLine(for: .shortcut)
                 return found
             }

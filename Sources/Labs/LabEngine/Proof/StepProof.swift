@@ -198,6 +198,12 @@ struct StepProof {
         ProofResult(kind, subject, in: entry, line: line, failure: failure)
     }
 
+    /// A result that is only a warning in a lab that lets learners change its scenario.
+    func scenarioResult(_ kind: ProofResult.Kind, _ subject: String, line: Int, failure: String) -> ProofResult {
+        let found: ProofResult = result(kind, subject, line: line, failure: failure)
+        return entry.plan.lab.fixesScenario ? found : found.asWarning
+    }
+
     /// The first command that failed, for the end of a message.
     private func firstError(_ errors: [MoveFailure], _ commands: [RouteCommand]) -> String? {
         guard let error = errors.first else { return nil }

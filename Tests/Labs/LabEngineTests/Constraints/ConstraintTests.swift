@@ -90,7 +90,7 @@ struct ConstraintTests {
 
     @Test func eachKeyIsPartOfTheEdition() throws {
         let labs = [
-            ConstraintLab(head: ""), ConstraintLab(), ConstraintLab(keys: "rejects: [no-failover]"),
+            ConstraintLab(head: "documents: open"), ConstraintLab(), ConstraintLab(keys: "rejects: [no-failover]"),
             ConstraintLab(blocks: Self.budget("constraint")), ConstraintLab(blocks: Self.budget("points=0")),
             ConstraintLab(blocks: Self.budget("keep constraint")), ConstraintLab(blocks: Self.budget("keep points=0")),
         ]
@@ -107,7 +107,7 @@ struct ConstraintTests {
         (ConstraintLab(keys: "allow: [documents(orders)]"), "Write `shop.orders`"),
         (ConstraintLab(keys: "allow: [documents.updat(shop.orders)]"), "Did you mean `update`?"),
         (ConstraintLab(keys: "allow: [document(shop.orders)]"), "Write it like `documents`"),
-        (ConstraintLab(head: "", keys: "allow: [documents]"), "Add `documents: fixed`"),
+        (ConstraintLab(head: "documents: open", keys: "allow: [documents]"), "Remove `documents: open`"),
         (
             ConstraintLab(blocks: "```shell wrong \"a\" fails=document\ndb.orders.drop()\n```"),
             "Did you mean `documents`?"
@@ -145,29 +145,28 @@ struct ConstraintTests {
     @Test(arguments: [
         (
             ConstraintLab(blocks: "```shell solution \"tidy\"\ndb.orders.deleteOne({ _id: 1 })\n```"),
-            "solution (tidy): It breaks `documents: fixed`. If that is intended, add `allow: [documents.delete(shop.orders)]`"
+            "solution (tidy): It loses or changes the lab's documents. If that is intended, add `allow: [documents.delete(shop.orders)]`"
         ),
         (
             ConstraintLab(blocks: "```shell\ndb.orders.updateOne({ _id: 1 }, { $set: { total: 0 } })\n```"),
-            "documents (the shown commands): It breaks `documents: fixed`. If that is intended, add `allow: [documents.update(shop.orders)]`"
+            "documents (the shown commands): It loses or changes the lab's documents. If that is intended, add `allow: [documents.update(shop.orders)]`"
         ),
         (
             ConstraintLab(blocks: budget("constraint").replacing("<= 2", with: "<= 1")),
             "untouched (At most two shards): The constraint is broken before the learner has done anything."
         ),
         (
-            ConstraintLab(head: ""),
-            "damage (dropping shop.orders first): The solution still earns full points. Add `documents: fixed`"
+            ConstraintLab(head: "documents: open"),
+            "damage (dropping shop.orders first): The solution still earns full points. Remove `documents: open`"
         ),
         (
             ConstraintLab(
-                head: "",
+                head: "documents: open",
                 blocks:
                     "```check constraint \"Counted\"\ndb.orders.countDocuments() == 40\n```\n\n```shell wrong \"a\" fails=Counted fails=Indexed\ndb.orders.deleteMany({})\n```"
             ),
             "damage (overwriting the field to in a document of shop.orders)"
         ),
-        (ConstraintLab(head: "documents: fixed\nsandbox: { replicas: 5 }"), "damage (leaving shard-01-e"),
     ])
     func theTestsReport(_ lab: ConstraintLab, _ finding: String) throws {
         let findings = try lab.findings(isStrict: true)

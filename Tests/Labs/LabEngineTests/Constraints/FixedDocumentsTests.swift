@@ -4,7 +4,7 @@ import Testing
 
 @testable import LabEngine
 
-@Suite("documents: fixed")
+@Suite("The lab's documents are protected")
 struct FixedDocumentsTests {
     private static let sharded = """
         sh.enableSharding("shop", "shard-01")
@@ -122,7 +122,7 @@ struct FixedDocumentsTests {
     }
 
     @Test func judgesEachDeploymentByItself() throws {
-        let start = try ConstraintLab(head: "documents: fixed\nsandbox: { hosts: [a, b, c, spare] }", setup: Self.hosts)
+        let start = try ConstraintLab(head: "sandbox: { hosts: [a, b, c, spare] }", setup: Self.hosts)
             .session()
         let lost = ["40 documents of shop.orders on live have been lost, such as { _id: 0 }."]
         let dump = "mongodump --host a --out dump"

@@ -110,7 +110,7 @@ struct LabTestTests {
 
     @Test("A command may fail if a note or the output below says so")
     func expectedError() throws {
-        #expect(try failures(shop(failing: "   // mutant ok: it fails, as the item exists")) == [])
+        #expect(try failures(shop(failing: "   // fails: E11000")) == [])
         #expect(try failures(shop(output: "\n```output\n...MongoServerError...\n```\n")) == [])
         #expect(try failures(shop(output: "\n```output\n...\n```\n")) != [])
     }

@@ -58,7 +58,7 @@ struct OversightTests {
         #expect(try fieldWarnings(assertion).compactMap(\.warning) == [])
     }
 
-    @Test(arguments: [("", true), (" // mutant ok: It fails", false)])
+    @Test(arguments: [("", true), (" // fails: MongoServerError", false)])
     func aWrongAnswerMustDeclareItsError(note: String, warns: Bool) throws {
         let shard = #"sh.shardCollection("test.a", { k: 1 })"#
         let report = try report(

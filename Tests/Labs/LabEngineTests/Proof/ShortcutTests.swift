@@ -18,7 +18,8 @@ private struct OneStep {
         minutes: 5
         modes: [lab]
         sandbox: { shards: 1 }
-        \(isFixed ? "scenario: fixed" : "")
+        documents: open
+        \(isFixed ? "" : "scenario: open")
         ---
 
         An introduction.
@@ -92,7 +93,7 @@ struct ShortcutTests {
 
     private static let handling: String = "db.inbox.updateMany({}, { $set: { done: true } })"
 
-    @Test("Without a fixed scenario they are warnings, at the check, that suggest the key")
+    @Test("With an open scenario they are warnings, at the check, that name the key")
     func warnings() throws {
         let found: [ProofResult] = try Self.overload.findings(.shortcut)
         #expect(
@@ -103,12 +104,12 @@ struct ShortcutTests {
         #expect(
             found.first?.warning == """
                 The check "Answered" earns points after `traffic.rate("visits", 1)`, `wait("1m")`. \
-                Add `scenario: fixed` to the front matter, so that changing the problem earns nothing.
+                Remove `scenario: open` from the front matter, so that changing the problem earns nothing.
                 """)
     }
 
     @Test(
-        "With it, only what the step neither fixes nor allows remains, as a failure",
+        "With a fixed one, only what the step neither fixes nor allows remains, as a failure",
         arguments: ["", "allow: [traffic.rate]", "fixed: [traffic.configure.timeout]", "allow: [traffic.configure]"])
     func fixedScenario(keys: String) throws {
         var lab: OneStep = Self.overload
@@ -221,10 +222,10 @@ struct ControlSampleTests {
         #expect(found.map { $0.failure?.contains("fails after this try, but passes after a further") } == [true])
     }
 
-    @Test(arguments: [gap, flip]) func aNoteOrAnOlderLabDoesNotFail(assertion: String) throws {
+    @Test(arguments: [gap, flip]) func aNoteOrAnOpenScenarioDoesNotFail(assertion: String) throws {
         #expect(try Self.lab(passingIf: assertion, note: "// controls ok: intended").findings(.controls) == [])
-        var older: OneStep = Self.lab(passingIf: assertion)
-        older.isFixed = false
-        #expect(try older.findings(.controls).map(\.passed) == [true])
+        var open: OneStep = Self.lab(passingIf: assertion)
+        open.isFixed = false
+        #expect(try open.findings(.controls).map(\.passed) == [true])
     }
 }

@@ -230,8 +230,9 @@ struct ScenarioTests {
         #expect(session.type(.undo(1), .answer(1, "1")) == [.answered(quiz: 1, right: true, why: [])])
     }
 
-    @Test func aLabWithoutTheKeyOnlyLocksItsServices() throws {
-        var session: Session = try ScenarioLab.session(ScenarioLab.text().replacing("scenario: fixed\n", with: ""))
+    @Test func anOpenScenarioOnlyLocksItsServices() throws {
+        var session: Session = try ScenarioLab.session(
+            ScenarioLab.text().replacing("scenario: fixed", with: "scenario: open"))
         let errors: [String] = session.type(.command(#"traffic.configure("web", { queue: 9 })"#)).errors
         #expect(errors.first?.contains("set by the lab") == true)
         session.type(ScenarioLab.lowerRate, .check)
@@ -255,9 +256,8 @@ struct ScenarioTests {
     }
 
     @Test(arguments: ["```table\ntitle: Data\nseries: shard_byte\n```", "```quiz\nask: How many?\nanswer: 1,500\n```"])
-    func aMistakeIsOnlyAWarningIfAnEarlierReleaseAcceptedTheLab(_ block: String) {
+    func anUnknownMetricOrAGroupedNumberIsAnError(_ block: String) {
         let text: String = ScenarioLab.text(blocks: block.replacing("```quiz", with: "```quiz points=1"))
         #expect(ScenarioLab.lint(text).map(\.severity) == [.error])
-        #expect(ScenarioLab.lint(text.replacing("scenario: fixed\n", with: "")).map(\.severity) == [.warning])
     }
 }
