@@ -19,7 +19,7 @@ extension Shell {
             `await`), modules or labels. Dates are in UTC, and the current time is the sandbox's virtual time. Regular expressions match
             in linear time and have no back references. `use NAME`, `show dbs`, `show collections`, `show users`,
             `show roles`, `show profile`, `it`, `help` and `exit` work as in mongosh. An unknown option of a database, collection or session method
-            prints a warning. A method of mongosh that is not listed here says why it is not available.
+            prints a warning, and is an error on a real cluster. A method of mongosh that is not listed here says why it is not available.
 
             Results are shortened for reading: long lists are truncated, lists of similar documents become a table, and the cluster time
             is omitted from replies. `print(value)` and `--json` show everything.

@@ -39,8 +39,10 @@ extension Machine {
             ?? "Valid options: \(names.joined(separator: ", "))."
     }
 
-    /// Warns of an argument that has no effect.
+    /// Warns of an argument that has no effect. On a real cluster it is an error, because a command that runs without
+    /// its misspelt option cannot be undone.
     mutating func ignore(_ problem: ShellError) throws(Interruption) {
+        guard world.simulation != nil else { throw .error(problem) }
         try warn("Warning: " + [problem.message, problem.remedy].filter { !$0.isEmpty }.joined(separator: " "))
     }
 
