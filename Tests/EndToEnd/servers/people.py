@@ -68,9 +68,10 @@ class PersistentPerson(Person):
         return response
 
 
-def administrator(deployment: Deployment) -> Person:
+def administrator(deployment: Deployment, link: str | None = None) -> Person:
     # The link has the prefix, which a person adds to every path.
-    return Person(deployment, "Instructor").sign_in(re.search(r"/me/\S+", deployment.nodes[0].instructor_link)[0])
+    path = re.search(r"/me/\S+", link or deployment.nodes[0].instructor_link)[0]
+    return Person(deployment, "Instructor").sign_in(path)
 
 
 def one_in_each_place(deployment: Deployment, name: str = "Learner", kind: type[Person] = Person) -> list[Person]:

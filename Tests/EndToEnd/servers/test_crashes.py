@@ -42,6 +42,8 @@ def test_failover_loses_no_acknowledged_input(program, own_postgres, rng, _round
         ports = [primary.port, standby.port] if _round % 2 else [standby.port, primary.port]
         with Deployment(program, primary, store=with_ports(database, *ports)) as deployment:
             learners = one_in_each_place(deployment, kind=PersistentPerson)
+            # A server's own link needs a lease, which cannot be renewed on a standby.
+            link = program.output("learners", "link", "--instructor", "--store", deployment.store)
             with working(learners) as wait_for_inputs:
                 # The servers must first return to the old primary, and then move to the new one.
                 for recover in (primary.start, standby.promote):
@@ -49,7 +51,7 @@ def test_failover_loses_no_acknowledged_input(program, own_postgres, rng, _round
                     time.sleep(rng.uniform(0, INPUT_SECONDS))
                     primary.crash()
                     try:
-                        assert_standby_is_read(deployment)
+                        assert_standby_is_read(deployment, link)
                     finally:
                         recover()
                 wait_for_inputs(3)
@@ -58,11 +60,11 @@ def test_failover_loses_no_acknowledged_input(program, own_postgres, rng, _round
                 eventually(lambda node=node: get(node.port, "/health")[0] == 200, f"{node.name} to be healthy")
 
 
-def assert_standby_is_read(deployment):
+def assert_standby_is_read(deployment, link):
     for node in deployment.nodes:
         eventually(lambda node=node: "is a standby" in get(node.port, "/health")[1], "the standby to be reported")
         assert get(node.port, "/readyz") == (200, "ok\n")
-    staff = administrator(deployment)
+    staff = administrator(deployment, link)
     eventually(lambda: "Learner in the lab" in staff.get("/classes/1/grades.csv?form=plain"), "the grades")
 
 

@@ -90,7 +90,8 @@ struct Serve: ParsableCommand {
             try store.checkWritable()
         } catch {
             guard address.access != .owner, StoreFault(error) == .diskFull else { throw error }
-            ServerLog.warning("\(error) Until then, staff can read the grades with their existing links.")
+            ServerLog.warning(
+                "\(error) Until then, staff can read the grades with their permanent links, or with shardlab verify.")
         }
         if address.isPublic, let warning = BuildKind.current.warning { ServerLog.warning(warning) }
         if address.access != .owner {

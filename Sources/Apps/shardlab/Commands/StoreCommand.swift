@@ -38,6 +38,9 @@ struct CopyStore: ParsableCommand {
     func run() throws {
         let source: StoreLocation = try StoreArgument.copyLocation(from, role: "The source")
         let destination: StoreLocation = try StoreArgument.copyLocation(to, role: "The destination")
+        if dataDir != nil, case .folder = source, case .folder = destination {
+            throw ValidationError("--data-dir applies only if one side is a database.")
+        }
         let copy = try StoreCopy.run(from: source, to: destination)
         let target = packs(of: destination)[0]
         let names = Set(try packs(of: source).flatMap { try target.addEditions(from: $0) }).sorted()

@@ -29,7 +29,7 @@ extension DataStore {
         return person
     }
 
-    /// For a change that cannot be undone. A former name is refused, because somebody else may be meant by it.
+    /// For a change that cannot be undone, or that gives access. A former name is refused, because somebody else may be meant by it.
     package func existingPerson(currentlyNamed name: String) throws(StoreError) -> Person {
         let person = try existingPerson(named: name)
         guard Self.id(in: name) == person.id || !Self.matching(name, among: [person], names: { [$0.name] }).isEmpty

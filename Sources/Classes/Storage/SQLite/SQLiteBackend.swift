@@ -120,6 +120,8 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
     func checkWritable(waits: Bool) throws(StoreError) {
         do {
             try use(for: .writing, waits: waits) { connection in
+                // This connection could still write, but that of a new worker could not.
+                if folder != nil, access(path, W_OK) != 0 { throw DatabaseError(resultCode: .SQLITE_READONLY) }
                 try write(connection, isExclusive: false) { (db: SQLDatabase.Database) in
                     let version: Int = try Int.fetchOne(db, sql: "PRAGMA user_version") ?? 0
                     try db.execute(sql: "PRAGMA user_version = \(version)")

@@ -5,15 +5,17 @@ extension InstalledPacks {
     /// Adds the packs of another data folder with all their editions, byte for byte, and returns the names of those that
     /// had something new. A pack that is installed here stays current.
     package func addEditions(from source: InstalledPacks) throws(PlainError) -> [String] {
-        let names = Self.names(in: source.path)
-        guard !names.isEmpty, source.path != path else { return [] }
+        guard FileFacts(source.path) != nil, source.path != path else { return [] }
         let lock = try lock()
         defer { unlock(lock) }
         do {
-            return try names.filter { try addEditions(of: $0, from: source) }
+            // `names` takes a folder that cannot be read for an empty one.
+            _ = try FileManager.default.subpathsOfDirectory(atPath: source.path)
+            return try Self.names(in: source.path).filter { try addEditions(of: $0, from: source) }
         } catch {
             throw PlainError(
-                "Cannot copy the packs in \(source.path) to \(path). Check the permissions and the free space.")
+                "Cannot copy the packs in \(source.path) to \(path). The copy is incomplete: check the permissions and the free space, delete it, and copy again."
+            )
         }
     }
 

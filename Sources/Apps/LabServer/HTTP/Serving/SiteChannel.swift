@@ -27,7 +27,7 @@ struct SiteChannel: ServerChildChannel {
 
     private static let refusing = HTTP1Channel { _, writer, _ in
         let response = Response.text(
-            "This server answers only the user who started it. For several users, run shardlab serve with --host.\n",
+            "This server answers only the user who started it. To share labs, run shardlab serve with --host.\n",
             status: .forbidden)
         try await writer.write(response: response.head, body: response.body)
     }

@@ -14,7 +14,7 @@ struct LinkLearner: ParsableCommand {
             working, unless you add --replace.
             """)
 
-    @Argument(help: Learners.nameHelp)
+    @Argument(help: Learners.currentNameHelp)
     var learner: String?
 
     @Flag(help: "Print a permanent link for the instructor.")
@@ -42,7 +42,8 @@ struct LinkLearner: ParsableCommand {
         }
         let store = try existing ?? DataStore()
         let clock = WallTime.now()
-        let person = try learner.map { try store.existingPerson(named: $0) } ?? ClassStore(store).setUp(clock: clock)
+        let person =
+            try learner.map { try store.existingPerson(currentlyNamed: $0) } ?? ClassStore(store).setUp(clock: clock)
         let token = try store.transaction {
             if replace { try store.revokeAccess(of: person.id) }
             if instructor { return try store.addLink(for: person.id, clock: clock) }
