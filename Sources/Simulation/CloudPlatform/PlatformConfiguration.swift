@@ -28,6 +28,8 @@ package struct ModelOptions: Sendable, Hashable {
     package var hasRealisticOplog: Bool = true
     /// False only in legacy editions.
     package var hasOplogDiffs: Bool = true
+    /// False only in legacy editions.
+    package var keepsFileSizes: Bool = true
     package var hasFileOwners: Bool = false
     package var hasPrometheus: Bool = false
     /// The version of shard_test.py. Only legacy editions have version 1.

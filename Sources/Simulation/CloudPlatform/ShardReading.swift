@@ -37,13 +37,15 @@ struct ShardReading {
         hasFullDiskFault = cluster.network.hasFullDisk(.member(.shard(shard), member ?? acting))
         var overhead = copied ?? 0
         stored.forEachValue { overhead += $0.totalIndexBytes + $0.freeBytes(on: member ?? acting) }
-        fileBytes = bytes + overhead
+        fileBytes = bytes + (cluster.topology.keepsFileSizes ? overhead : documents * Self.legacyIndexBytes)
         chunks = Int64(cluster.catalog.collections.chunkCount(on: shard))
     }
 
     /// Data, indexes and the server's own files, in GB.
     var diskUsedGB: Double { Self.baseGB + Double(fileBytes) / Volume.bytesPerGB }
 
+    /// The index entries of one document, in a legacy edition.
+    private static let legacyIndexBytes: Int64 = 36
     /// The journal, initial oplog and diagnostic data of an empty member.
     private static let baseGB = 0.35
 }

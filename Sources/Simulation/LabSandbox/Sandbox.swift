@@ -87,6 +87,7 @@ package struct Sandbox: Sendable {
                 tier: tier.name, region: region.atlasName, memberRegions: configuration.regions ?? [],
                 shardRegions: configuration.shardRegions, sharded: sharded,
                 authorization: configuration.authorization, hosts: configuration.hosts,
+                keepsFileSizes: configuration.models.keepsFileSizes,
                 hasRealisticOplog: configuration.models.hasRealisticOplog,
                 hasOplogDiffs: configuration.models.hasOplogDiffs,
                 hasFileOwners: configuration.models.hasFileOwners),

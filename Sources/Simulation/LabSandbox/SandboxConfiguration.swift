@@ -89,6 +89,7 @@ package struct SandboxConfiguration: Sendable, Hashable {
             case "oplogDiffs": models.hasOplogDiffs = try Self.flag(value, key)
             case "realisticOplog": models.hasRealisticOplog = try Self.flag(value, key)
             case "prometheus": models.hasPrometheus = try Self.flag(value, key)
+            case "keepFileSizes": models.keepsFileSizes = try Self.flag(value, key)
             case "indexBuildRate": indexBuildRate = try Self.count(value, key, in: Self.indexBuildRates)
             case "loadTest": models.loadTestVersion = try Self.count(value, key, in: ModelOptions.loadTestVersions)
             default:

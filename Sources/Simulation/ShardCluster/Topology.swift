@@ -22,6 +22,8 @@ package struct Topology: Sendable, Hashable {
     package var authorization: Bool
     /// Hosts on which the learner starts the processes; empty for a cluster that is already running.
     package var hosts: [String]
+    /// Whether disk usage includes the free space in files. False only in legacy editions.
+    package let keepsFileSizes: Bool
     /// Whether the documents of loads fill the oplog, only its size limits it, and idle primaries write no-ops.
     package let hasRealisticOplog: Bool
     /// Whether the oplog shows an update as a diff. It is stored as the new document in any case.
@@ -35,7 +37,7 @@ package struct Topology: Sendable, Hashable {
     package init(
         shards: [String], replicas: Int = 3, routers: Int = 1, configServers: Int = 3, tier: String = "M40",
         region: String = "EU_WEST_2", memberRegions: [String] = [], shardRegions: [String: String] = [:],
-        sharded: Bool = true, authorization: Bool = false, hosts: [String] = [],
+        sharded: Bool = true, authorization: Bool = false, hosts: [String] = [], keepsFileSizes: Bool = true,
         hasRealisticOplog: Bool = false, hasOplogDiffs: Bool = false, hasFileOwners: Bool = false
     ) {
         self.shards = shards
@@ -49,6 +51,7 @@ package struct Topology: Sendable, Hashable {
         self.sharded = sharded
         self.authorization = authorization
         self.hosts = hosts
+        self.keepsFileSizes = keepsFileSizes
         self.hasRealisticOplog = hasRealisticOplog
         self.hasOplogDiffs = hasOplogDiffs
         self.hasFileOwners = hasFileOwners

@@ -16,8 +16,9 @@ package struct LegacySettings: Sendable, Hashable {
 
 extension Lab {
     /// The obsolete keys that still apply. The samples of operations/restore in 0.10.0 and 0.11.0 need an oplog without
-    /// diffs, and those of scale-out/setup and scale-out/execute in 0.1.0 to 0.5.0 need version 1 of the script.
-    private static let legacySandboxKeys: Set<String> = ["loadTest", "oplogDiffs"]
+    /// diffs, and those of scale-out/setup and scale-out/execute in 0.1.0 to 0.5.0 need version 1 of the script. That of
+    /// on-call/full-disk in 0.6.0 needs a disk that deletions empty.
+    private static let legacySandboxKeys: Set<String> = ["keepFileSizes", "loadTest", "oplogDiffs"]
 
     /// Replaces today's defaults with those of the release that the lab names.
     ///
@@ -37,7 +38,7 @@ extension Lab {
             if frontMatter.entry("scenario") == nil { fixesScenario = false }
             if frontMatter.entry("documents") == nil { fixesDocuments = false }
             rejectedRisks = rejected
-            defaults += ["filesystemCache", "realisticOplog", "oplogDiffs"].map {
+            defaults += ["filesystemCache", "keepFileSizes", "realisticOplog", "oplogDiffs"].map {
                 SandboxParameter(default: "false", for: $0)
             }
         }

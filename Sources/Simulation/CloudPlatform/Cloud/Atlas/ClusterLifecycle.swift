@@ -59,6 +59,7 @@ extension Platform {
         let topology = Topology(
             shards: (1...max(made.shards, 1)).map { ShardNames.name($0) }, replicas: made.replicas,
             routers: configuration.routers, tier: made.tier.name, region: made.region.atlasName,
+            keepsFileSizes: configuration.models.keepsFileSizes,
             hasRealisticOplog: configuration.models.hasRealisticOplog, hasOplogDiffs: configuration.models.hasOplogDiffs
         )
         trace.combine(cluster.trace.value)
