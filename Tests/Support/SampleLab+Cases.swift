@@ -9,7 +9,7 @@ extension SampleLab {
         return """
             ---
             title: The Outage
-            difficulty: beginner
+            documents: open
             minutes: 2
             modes: [lab, demo]
             sandbox: { shards: 1 }

@@ -45,9 +45,9 @@ import Testing
             Issue.record("\(result.text)")
             return
         }
-        #expect(table.columns == ["name", "vCPUs", "memoryGB", "cacheGB", "diskGB", "diskIOPS"])
-        #expect(table.rows.first == ["M10", "2", "2", "0.5", "10", "3000"])
-        #expect(table.numeric == [1, 2, 3, 4, 5] && table.further == 0)
+        #expect(table.columns == ["name", "vCPUs", "memoryGB", "cacheGB", "diskGB", "diskIOPS", "totalCacheGB"])
+        #expect(table.rows.first == ["M10", "2", "2", "0.5", "10", "3000", "1.6"])
+        #expect(table.numeric == [1, 2, 3, 4, 5, 6] && table.further == 0)
     }
 
     @Test func eventsOfDifferentKindsShareAColumnForTheirDetails() {

@@ -43,7 +43,9 @@ import Testing
     }
 
     @Test func dataLargerThanTheCacheIsSlower() throws {
-        var world = World(shards: 1, tier: "M10")
+        var models = ModelOptions()
+        models.hasFilesystemCache = false
+        var world = World(shards: 1, tier: "M10", models: models)
         world.shard()
         let specification: BSONValue = [
             "namespace": "shard_test.test_coll", "batch": 10_000, "reads": 0.5, "documentBytes": 1_000,

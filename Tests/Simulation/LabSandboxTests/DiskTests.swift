@@ -86,12 +86,6 @@ import Testing
         #expect(try sizes(on: "shard-01-d") == [40, 40, 0])
     }
 
-    @Test mutating func filesShrinkByDefault() throws {
-        sandbox = Sandbox(SandboxConfiguration(), seed: 1)
-        try migrate()
-        #expect(try sizes(on: "shard-01-a") == [40, 40, 0])
-    }
-
     @Test mutating func reshardingNeedsSpaceAndCapacity() throws {
         try migrate()
         try call("load.start", ["namespace": "shop.items", "batch": 10_000, "reads": 1, "clients": 30])

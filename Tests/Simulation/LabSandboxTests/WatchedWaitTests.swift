@@ -1,4 +1,5 @@
 import BSON
+import CloudPlatform
 import LabSandbox
 import QueryLanguage
 import SimKernel
@@ -27,7 +28,10 @@ struct WatchedWaitTests {
     /// A replay has no observer, and must reach the same state.
     @Test("Reaches the memory limit at the same time as a wait without an observer")
     func memoryLimit() throws {
-        var watched = Sandbox(SandboxConfiguration(memoryLimitBytes: 100_000), seed: 1)
+        var configuration = SandboxConfiguration(memoryLimitBytes: 100_000)
+        // A realistic oplog drops the batches before they fill the memory.
+        configuration.models.hasRealisticOplog = false
+        var watched = Sandbox(configuration, seed: 1)
         _ = try watched.call("load.start", [["namespace": "a.b"]])
         var plain = watched
         #expect(throws: CommandError.self) { try plain.wait(.hours(2)) }

@@ -33,7 +33,8 @@ struct ConstraintTests {
         session.type(ConstraintLab.solution, .answer(1, "total"), Self.addShard)
         #expect(
             session.checked() == [
-                "Indexed: 0", "At most two shards: - 0", "The lab's documents are kept: 0", "Which field?: 1",
+                "Indexed: 0", "At most two shards: - 0", "The lab's documents are kept: 0",
+                "The cluster is not harmed: 0", "Which field?: 1",
                 "Few indexes: - 0",
             ])
         #expect(session.points == 1)
@@ -90,7 +91,7 @@ struct ConstraintTests {
 
     @Test func eachKeyIsPartOfTheEdition() throws {
         let labs = [
-            ConstraintLab(head: "documents: open"), ConstraintLab(), ConstraintLab(keys: "rejects: [no-failover]"),
+            ConstraintLab(head: "documents: open"), ConstraintLab(), ConstraintLab(keys: "rejects: [no-headroom]"),
             ConstraintLab(blocks: Self.budget("constraint")), ConstraintLab(blocks: Self.budget("points=0")),
             ConstraintLab(blocks: Self.budget("keep constraint")), ConstraintLab(blocks: Self.budget("keep points=0")),
         ]

@@ -105,6 +105,8 @@ struct FixedDocumentsTests {
         #expect(session.damage.count == 1)
     }
 
+    private static let acceptsOutages = "accepts: { member-down: Intended., single-copy: Intended. }"
+
     @Test func aWriteThatNoMajorityHadMayBeRolledBack() throws {
         let blocks = """
             ```shell setup
@@ -113,7 +115,7 @@ struct FixedDocumentsTests {
             db.orders.updateOne({ _id: 1 }, { $set: { total: 0 } }, { writeConcern: { w: 1 } })
             ```
             """
-        var session = try ConstraintLab(setup: Self.sharded, blocks: blocks).session()
+        var session = try ConstraintLab(setup: Self.sharded, keys: Self.acceptsOutages, blocks: blocks).session()
         let failover =
             #"faults.kill("shard-01-a"); faults.restart("shard-01-b"); faults.restart("shard-01-c"); wait("1m")"#
         #expect(session.errors(of: failover) == [])
@@ -122,8 +124,10 @@ struct FixedDocumentsTests {
     }
 
     @Test func judgesEachDeploymentByItself() throws {
-        let start = try ConstraintLab(head: "sandbox: { hosts: [a, b, c, spare] }", setup: Self.hosts)
-            .session()
+        let start = try ConstraintLab(
+            head: "sandbox: { hosts: [a, b, c, spare] }", setup: Self.hosts, keys: Self.acceptsOutages
+        )
+        .session()
         let lost = ["40 documents of shop.orders on live have been lost, such as { _id: 0 }."]
         let dump = "mongodump --host a --out dump"
         let wipe = { (host: String) in "ssh \(host) 'pkill mongod; rm -rf /data/db/*'" }

@@ -83,7 +83,8 @@ struct SafeDefaultsTests {
         let assertion = "db.orders.getIndexes().length >= 1   // You deleted an order."
         let keep = "```check keep constraint \"Kept\"\n\(assertion)\n```"
         let wrong = "```shell wrong \"emptied\" fails=Kept fails=Indexed\ndb.orders.drop()\n```"
-        var session = try ConstraintLab(head: "sandbox: { shards: 1 }", blocks: keep + "\n\n" + wrong).session()
+        let lab = ConstraintLab(head: "sandbox: { shards: 1 }\ndocuments: open", blocks: keep + "\n\n" + wrong)
+        var session = try lab.session()
         var emptied = session
         emptied.type(.command("db.orders.drop()"))
         #expect(emptied.damage == ["You deleted an order."])

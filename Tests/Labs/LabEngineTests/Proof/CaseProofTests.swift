@@ -9,7 +9,7 @@ struct CaseProofTests {
     private static let lab = """
         ---
         title: Lamps
-        difficulty: beginner
+        documents: open
         minutes: 5
         modes: [lab, challenge]
         sandbox: { shards: 1, replicas: 1 }

@@ -21,7 +21,7 @@ struct ClaimTests {
         minutes: 5
         modes: [lab, challenge]
         sandbox: { shards: 1, replicas: 1 }
-        scenario: fixed
+        documents: open
         variables:
           size: { pick: ["1"] }
         ---

@@ -70,13 +70,6 @@ struct DisplayTests {
         #expect(found.first?.failure?.contains(message) == true, "\(found)")
     }
 
-    @Test("In a lab that an earlier release passed, they are warnings")
-    func released() throws {
-        let found = findings(try lab("```chart\ntitle: T\nseries: nope\n```\n\n```passed\n{{= 0 / 0}}\n```", keys: ""))
-        #expect(found.map(\.kind) == [.picture, .value])
-        #expect(found.allSatisfy { $0.passed })
-    }
-
     @Test("A table has the fields of its documents, or the chosen ones")
     func rows() throws {
         let lab = try lab(

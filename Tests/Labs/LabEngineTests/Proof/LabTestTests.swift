@@ -24,7 +24,7 @@ struct LabTestTests {
         #expect(report.failures == [])
         #expect(report.passed)
         let kinds = Set(report.results.map(\.kind))
-        #expect(kinds == [.begins, .untouched, .solution, .wrong, .keep, .blanks, .repeats])
+        #expect(kinds == [.begins, .untouched, .solution, .wrong, .keep, .blanks, .repeats, .documents])
     }
 
     @Test("A check that passes before any input")

@@ -133,7 +133,7 @@ struct ShortcutTests {
         var lab: OneStep = Self.inbox(solution: Self.handling)
         lab.setup += #"; ["a", "b", "c", "d"].forEach(name => db.getCollection(name).insertOne({}))"#
         let failure: String? = try lab.findings(.shortcut).last?.failure
-        #expect(failure?.contains(#"getCollection("b").drop()`, 3 more like these. Add `documents"#) == true)
+        #expect(failure?.contains(#"getCollection("b").drop()`, 3 more like these. Remove `documents"#) == true)
     }
 
     @Test("Points that the shown commands earn anyway do not count")

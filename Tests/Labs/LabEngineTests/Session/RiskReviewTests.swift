@@ -21,6 +21,11 @@ struct RiskReviewTests {
         try Session(Sample.lab(text), identity: SessionIdentity(lab: "sample/sample", learner: "ann"))
     }
 
+    /// A step passes despite harm only in a legacy edition, and its review then lists that harm.
+    private func harmfulSession(_ text: String = SampleLab.inserts()) throws -> Session {
+        try Session(Sample.lab(text, isLegacy: true), identity: SessionIdentity(lab: "sample/sample", learner: "ann"))
+    }
+
     private func review(of session: inout Session, after inputs: Input...) throws -> [String] {
         _ = session.type(inputs + [.command("db.items.insertOne({})"), .check])
         return try #require(session.debrief(ofStep: session.stepNumber, allowsSolutions: false)).review.map(\.id)
@@ -63,7 +68,7 @@ struct RiskReviewTests {
             \(setup)
             ```
             """
-        var session = try session(SampleLab.inserts(blocks: blocks))
+        var session = try harmfulSession(SampleLab.inserts(blocks: blocks))
         _ = session.type(commands.map { Input.command($0) })
         #expect(try review(of: &session, after: .command("wait('2m')")).contains("outage") == isListed)
         #expect(session.state.sandbox.riskCauses.risks.contains { $0.kind == .outage })
@@ -90,7 +95,8 @@ struct RiskReviewTests {
     func aLateRiskBelongsToItsCause(_ learnerChoosesKey: Bool) throws {
         let shard = "sh.shardCollection('test.people', { name: 1 })"
         let insert = "db.getSiblingDB('test').people.insertOne({})"
-        var session = try session(SampleLab.inserts(blocks: "```shell\n\(learnerChoosesKey ? insert : shard)\n```"))
+        var session = try harmfulSession(
+            SampleLab.inserts(blocks: "```shell\n\(learnerChoosesKey ? insert : shard)\n```"))
         let ids = try review(of: &session, after: .command(shard), .command(insert))
         #expect(ids == (learnerChoosesKey ? ["empty-key-field"] : []))
     }
@@ -115,7 +121,7 @@ struct RiskReviewTests {
             traffic.call("shop/stock", { retries: { attempts: 5 } })
             traffic.start("visitors", { to: "shop", rate: 1, retries: { attempts: 10 } })
             """
-        var session = try session()
+        var session = try session(SampleLab.inserts().replacing("difficulty: beginner", with: "scenario: open"))
         #expect(try review(of: &session, after: .command(setup)) == ["retry-amplification"])
         let change = "traffic.configure('shop/stock', { retries: { attempts: \(attempts) } })"
         #expect(try review(of: &session, after: .next, .command(change)) == (isListed ? ["retry-amplification"] : []))
@@ -127,7 +133,7 @@ struct RiskReviewTests {
             traffic.start("robots", { to: "web", rate: 1, retries: { attempts: 10 } })
             for (const name of ["a", "b"]) { sh.shardCollection(`${db.getName()}.${name}`, { x: 1 }); db[name].insertOne({}) }
             """
-        var session = try session()
+        var session = try harmfulSession()
         let ids = try review(of: &session, after: .command(Self.overload), .command(others), Self.weaken)
         #expect(ids == ["weak-write-concern", "empty-key-field", "retry-amplification"])
     }

@@ -5,7 +5,7 @@ import LabFormat
 /// A lab with one of everything, on a collection of items.
 enum Shop {
     static let text =
-        Sample.head + """
+        Sample.head.replacing("difficulty: beginner", with: "documents: open") + """
             ```shell setup
             db.items.insertOne({ _id: 0, size: "${other}" })
             ```

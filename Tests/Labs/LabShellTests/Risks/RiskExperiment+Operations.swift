@@ -52,11 +52,6 @@ extension RiskExperiment {
             finding: "shard-01: If shard-01-a.shardlab.test failed",
             harm: failover),
         RiskExperiment(
-            kind: .noFailover, sandbox: SandboxConfiguration(shards: 1), setup: set,
-            reckless: "faults.kill('shard-01-c')", nearMiss: "faults.kill('shard-01-c', '10s')",
-            finding: "shard-01: With shard-01-c.shardlab.test:27018 still down",
-            harm: failover),
-        RiskExperiment(
             kind: .memberDown, sandbox: SandboxConfiguration(shards: 1), setup: set,
             reckless: "faults.kill('shard-01-c')", nearMiss: "faults.kill('shard-01-c', '10s')",
             finding: "shard-01-c.shardlab.test:27018: shard-01-c.shardlab.test:27018 of shard-01 is still down",

@@ -141,7 +141,7 @@ struct RiskExperiment: Sendable, CustomTestStringConvertible {
                 db.adminCommand({ configureCollectionBalancing: "test.files", chunkSize: 1 })
                 db.files.insertMany(Array.from({ length: 100 }, (_, _id) => ({ _id, text: "x".repeat(100000) })))
                 """,
-            reckless: "sh.stopBalancer()", nearMiss: "wait('5m'); sh.stopBalancer()",
+            reckless: "sh.stopBalancer()", nearMiss: "sh.stopBalancer(); sh.startBalancer()",
             finding: "test.files: test.files is not balanced, and the balancer is stopped.",
             harm: "wait('30m'); Math.max(...cluster.shards().map(shard => shard.documents))"),
         RiskExperiment(

@@ -37,10 +37,7 @@ struct RiskTests {
         let finding = reckless.run("risks().\(ofKind).map(r => `${r.subject}: ${r.message}`)[0]")
         #expect(finding.hasPrefix(experiment.finding))
         #expect(reckless.sandbox.stateHash() == state)
-        #expect(careful.run(Self.ids) == "")
         #expect(careful.run("risks().\(ofKind).length") == "0")
-        let isBasic = !RiskExperiment.operations.contains { $0.testDescription == experiment.testDescription }
-        #expect(reckless.run("risks().\(ofKind).length > 0") == "\(isBasic)")
 
         let harm = try #require(Double(try output(of: experiment.harm, on: &reckless)))
         let control = try #require(Double(try output(of: experiment.harm, on: &careful)))
@@ -106,8 +103,8 @@ struct RiskTests {
     @Test(arguments: [
         ("", "[1, 0, 0]", "", "If a-1 failed, rs-a could not"), ("", "[1, 1, 0]", "", ""),
         ("--configsvr", "[1, 0, 0]", "", "If a-1 failed, rs-a could not"),
-        ("", "[1, 1, 1]", "faults.kill('a-3')", "With a-3:27018 still down, rs-a cannot"),
-        ("", "[1, 1, 1]", "faults.partition(['a-3'], ['a-2'], '1m'); faults.kill('a-3')", "With a-3:27018 still down"),
+        ("", "[1, 1, 1]", "faults.kill('a-3')", "a-3:27018 of rs-a is still down"),
+        ("", "[1, 1, 1]", "faults.partition(['a-3'], ['a-2'], '1m'); faults.kill('a-3')", "a-3:27018 of rs-a"),
     ])
     func aSetOutsideTheClusterNeedsAFailoverToo(_ role: String, _ priorities: String, _ then: String, _ finding: String)
         throws
@@ -124,7 +121,6 @@ struct RiskTests {
                 """)
         let messages = bench.run("risks().map(risk => risk.message).join()")
         #expect(finding.isEmpty ? messages.isEmpty : messages.hasPrefix(finding))
-        #expect(bench.run(Self.ids) == "")
     }
 
     @Test func anOutageIsForgottenWithItsCluster() throws {

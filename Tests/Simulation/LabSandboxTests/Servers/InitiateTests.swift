@@ -133,7 +133,7 @@ import Testing
         #expect(
             hosts.initiate("rs-a", three, configsvr: true).failure
                 == "93 Nodes being used for config servers must be started with the --configsvr flag")
-        try hosts.start("cfg-1", "mongod --configsvr --replSet cfg")
+        try hosts.start("cfg-1", "mongod --configsvr --replSet cfg --bind_ip_all")
         var ordinary = BareHosts.configuration("cfg", ["cfg-1:27019"])
         ordinary.append("configsvr", false)
         #expect(
@@ -232,7 +232,7 @@ import Testing
         _ = try hosts.sandbox.call("faults.restart", ["a-1"])
         try hosts.sandbox.wait(.seconds(40))
         #expect(try state(&hosts) == "running SECONDARY")
-        #expect(hosts.refusal("a-1", line)?.hasPrefix("DBPathInUse") == true)
+        #expect(hosts.refusal("a-1", "mongod --port 27999")?.hasPrefix("DBPathInUse") == true)
     }
 
     @Test mutating func aStoppedMemberComesBackToItsSet() throws {

@@ -55,7 +55,7 @@ import Testing
 
     @Test mutating func portsAndDataDirectoriesCannotBeShared() throws {
         try hosts.start("a-1", "mongod --replSet x --port 27018")
-        #expect(hosts.refusal("a-1", "mongod --replSet x --port 27018")?.hasPrefix("DBPathInUse") == true)
+        #expect(hosts.refusal("a-1", "mongod --replSet x --port 27019")?.hasPrefix("DBPathInUse") == true)
         #expect(
             hosts.refusal("a-1", "mongod --replSet x --port 27018 --dbpath /data/two")
                 == "Error setting up listener: SocketException: Address already in use (port 27018)")
