@@ -244,7 +244,7 @@ import Testing
                 let name = "\(namespace.name).\(method.name)"
                 #expect(members.contains(method.name), "\(name)")
                 let help = bench.run("help('\(name)')")
-                for option in method.parameters.flatMap({ $0.options ?? [] }) {
+                for option in method.parameters.flatMap({ $0.options ?? [] }) where !option.isHidden {
                     #expect(help.contains("\(option.name): "), "\(name) \(option.name)")
                     #expect(reference.contains("| `\(option.name)` | "), "\(name) \(option.name)")
                     #expect(!option.summary.isEmpty)

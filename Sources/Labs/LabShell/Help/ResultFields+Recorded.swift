@@ -59,7 +59,7 @@ extension ResultFields {
         files.ns files.path files.documents files.kept files.kept.*;
         cluster.shard name host tier state chunks documents bytes region;
         cluster.shards name host tier state chunks documents bytes region;
-        cluster.tiers name vCPUs memoryGB cacheGB diskGB diskIOPS;
+        cluster.tiers name vCPUs memoryGB cacheGB diskGB diskIOPS totalCacheGB;
         cluster.transactions session txnNumber state commitType coordinator participants participants.shard
         participants.state participants.readOnly recovered start end reason step;
         cluster.update instanceSize stateName began ended waitsFor members members.shard members.host
