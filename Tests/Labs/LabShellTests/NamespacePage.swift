@@ -72,7 +72,7 @@ struct NamespacePage {
         var text = "`\(prefix)\(method.signature)` (\(effect)). \(method.summary)\n\n"
         if !method.example.isEmpty { text += "```js\n\(method.example)\n```\n\n" }
         for parameter in method.parameters {
-            let options = parameter.options ?? []
+            let options = (parameter.options ?? []).filter { !$0.isHidden }
             let own = options.filter { shared[$0.name] != Self.rows($0) }
             let others = options.filter { shared[$0.name] == Self.rows($0) }.map { "`\($0.name)`" }
             if !own.isEmpty {

@@ -2,8 +2,8 @@
 enum GoldenTraces {
     static let behaviour = 23
     static let hashes = [
-        "the shop, everything right and wrong": "913bd992ab39c16d",
-        "a sharded collection under load, a shard joins": "6d0b14da8f80b891",
-        "documents of all kinds": "e5ec2cb94ae7043b",
+        "the shop, everything right and wrong": "1ef92a600e6f3d4e",
+        "a sharded collection under load, a shard joins": "7c69d30229c0399d",
+        "documents of all kinds": "02b66fc256cc1a5d",
     ]
 }

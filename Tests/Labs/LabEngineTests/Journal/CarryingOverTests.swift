@@ -113,7 +113,7 @@ struct CarryingOverTests {
         "If the solution or the next setup fails, the attempt continues from the state that was reached",
         arguments: [
             ("countDocuments() == 3 ", "countDocuments() == 9 "),
-            ("## Read on\n", "## Read on\n\n```shell setup\ndb.items.insertOne({ _id: 0 })\n```\n"),
+            ("A page to read.", "```shell setup\ndb.items.insertOne({ _id: 0 })\n```"),
         ])
     func unsolvable(old: String, new: String) throws {
         var (header, lines) = foreign(try recorded())
