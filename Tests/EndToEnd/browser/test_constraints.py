@@ -12,7 +12,6 @@ from .samples import SHARED, serve, write_lab
 LAB = """---
 title: The shop
 database: shop
-documents: fixed
 ---
 
 ```shell setup
@@ -96,7 +95,8 @@ def test_a_broken_constraint_opens_with_the_way_back(learner, assert_accessible,
     assert not row.locator("ul").is_visible()
     row.locator("summary").click()
     assert row.locator(".title").all_inner_texts() == [
-        "At most two indexes", "The lab's documents are kept", "No write uses w: 0 or w: 1"]
+        "At most two indexes", "The lab's documents are kept", "Writes wait for a majority",
+        "The cluster is not harmed"]
 
     person.type(DELETE)
     person.type(INDEX)
@@ -177,4 +177,5 @@ def test_the_terminal_and_verify_award_nothing_for_damage(program):
     lines = program.run("run", "shop/first", "--learner", "ben", "--json", "--script", "-", input=script).stdout
     [verdicts] = [event["verdicts"] for event in map(json.loads, lines.splitlines()) if event["type"] == "verdicts"]
     assert [(verdict["part"], verdict["holds"], verdict["points"]) for verdict in verdicts] == [
-        ("check", True, 0), ("constraint", True, 0), ("constraint", False, 0), ("constraint", True, 0)]
+        ("check", True, 0), ("constraint", True, 0), ("constraint", False, 0), ("constraint", True, 0),
+        ("constraint", True, 0)]

@@ -49,7 +49,12 @@ text: north
 {LINK}
 ## Fix
 
+```step
+allow: [documents.delete(test.disk), documents.delete(test.link)]
+```
+
 ```check "No fault"
+// shortcut ok: deleting is the repair
 db.disk.countDocuments() + db.link.countDocuments() == 0
 {GUARD}  //> if (db.disk.countDocuments() > 0) Replace the disk.
   //> else Replace the link.

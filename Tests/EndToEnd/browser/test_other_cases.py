@@ -11,7 +11,8 @@ from .samples import SHARED, serve, write_lab
 CASES = ("disk", "link", "fan")
 LAB = "\n".join(
     [
-        "---\ntitle: The Outage\ndifficulty: beginner\nminutes: 1\nmodes: [lab, challenge]\nsandbox: { shards: 1 }\ncases:",
+        "---\ntitle: The Outage\ndifficulty: beginner\nminutes: 1\nmodes: [lab, challenge]\nsandbox: { shards: 1 }",
+        "documents: open\ncases:",
         *(f"  - {{ id: {c}, title: The {c} broke, observe: 'db.faults.findOne()._id == \"{c}\"' }}" for c in CASES),
         "---",
         *(f'```shell setup case={c}\ndb.faults.insertOne({{ _id: "{c}" }})\n```' for c in CASES),
