@@ -367,7 +367,7 @@ import Testing
         var options = RenderOptions()
         options.target = playground.scene(ReplicasScene.self)
         #expect(RenderedScene(start, options: options).texts.count { $0.text == "goal: M30" } == 3)
-        let cache = try #require(try playground.run("cluster.tiers().find(t => t.name == 'M30').cacheGB").double)
+        let cache = try #require(try playground.run("cluster.tiers().find(t => t.name == 'M30').totalCacheGB").double)
         #expect(try view(playground).hardware?.machines.map(\.cacheGB) == [cache, cache, cache])
     }
 
