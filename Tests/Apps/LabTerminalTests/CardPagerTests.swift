@@ -21,10 +21,10 @@ struct CardPagerTests {
         ```step
         minutes: 5
         ```
-        Add [tea](scene:chunks), e.g. green. Watch [the shard](scene:shard-01), e.g. its bar.
-        It is *cheap.* **[The dots](scene:)** are items.
+        Add [tea](scene:chunks), e.g. green. Watch [the shard](watch:shard-01), e.g. its bar.
+        It is *cheap.* **[The dots](watch:)** are items.
 
-        Watch [the router](scene:router).
+        Watch [the router](watch:router).
         ```shell
         db.items.insertOne({ _id: "tea" })
         ```

@@ -48,7 +48,8 @@ def commands(command, words=()):
 def test_usage_errors_of_all_commands(program, closed_port):
     urls = [template.format(port=closed_port) for template in [*UNREACHABLE, MISTYPED]]
     for words, options in commands(json.loads(program.output("--experimental-dump-help"))["command"]):
-        if "data-dir" in options:
+        # `store copy` takes its stores as arguments.
+        if "data-dir" in options and words != ("store", "copy"):
             assert "store" in options, words
         # These two accept any words.
         if words not in [("help",), ("docs",)]:

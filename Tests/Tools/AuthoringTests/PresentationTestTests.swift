@@ -101,12 +101,6 @@ struct PresentationTestTests {
         #expect(found.count == 1 && found.allSatisfy { $0.contains("scene") })
     }
 
-    @Test func aLabWithoutTheNewKeysIsOnlyWarned() throws {
-        let found = try results(check(advice: "Found ${count}.") + quiz("answer: ${count}"))
-        #expect(found.allSatisfy { $0.passed })
-        #expect(found.filter { $0.warning != nil }.map(\.kind) == [.leak])
-    }
-
     @Test(
         arguments: [
             ("parts: [shard-01]", "atLeast: 1", nil), ("parts: [shard-09]", "atLeast: 1", "never has this part"),

@@ -61,12 +61,6 @@ package struct RegradedJournal: Sendable, Codable {
                 guard let id = header.labCase else { throw Obstacle("It was started before the lab had cases.") }
                 throw Obstacle("Its case \"\(id)\" is not in the new edition.")
             }
-            target.behaviour = Behaviour.current
-            if header.behaviour < Behaviour.current, (try? Replay.regraded(in: lab, header: target, lines: [])) != nil {
-                throw Obstacle(
-                    "It was started with \(Release.name(withBehaviour: header.behaviour)), which cannot run the new edition. "
-                        + "It keeps its points, and a new attempt uses the new edition.")
-            }
             if case .lab(let cause) = error { throw Obstacle(cause.message) }
             throw Obstacle(error.description)
         }

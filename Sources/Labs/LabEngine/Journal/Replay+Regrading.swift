@@ -54,6 +54,8 @@ extension Session {
             noteReplay(clock: line.clock)
             return []
         }
+        // A written answer that was refused must not replace the one that staff have graded.
+        if line.input.isWrite, line.record.refused == true { return nil }
         if let effects = skipIfUndone(line) { return effects }
         guard line.input == .next, line.record.step == stepNumber else { return handle(line.input, clock: line.clock) }
         // This `:next` did not leave the step when it was typed, so the inputs after it are still meant for this step.

@@ -235,20 +235,4 @@ struct RegradeTests {
         #expect(page.contains("<details class=\"notice\"><summary>2 labs have changed."))
         #expect(page.ranges(of: ">Regrade</a></li>").count == 2)
     }
-
-    @Test func anEditionThatNeedsANewerReleaseSaysSo() throws {
-        let setup = """
-
-            ```shell setup
-            load.start({ namespace: "a.b", keys: { field: "k", distribution: "random", low: 1, high: 9 } })
-            ```
-            """
-        let lab = try #require(parseLab(text: ManagedSite.lab("Items", count: 1) + setup, path: "\(Self.id).md").lab)
-        var header = try Session(lab, identity: SessionIdentity(lab: Self.id, learner: "A")).journal.header
-        header.behaviour = 15
-        let obstacle = #expect(throws: RegradedJournal.Obstacle.self) {
-            try RegradedJournal(header, [], from: lab, in: lab, logic: "")
-        }
-        #expect(obstacle?.reason.hasPrefix("It was started with shardlab 0.6.0, which cannot run") == true)
-    }
 }
