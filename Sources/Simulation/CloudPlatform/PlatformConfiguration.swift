@@ -30,6 +30,8 @@ package struct ModelOptions: Sendable, Hashable {
     package var hasOplogDiffs: Bool = true
     /// False only in legacy editions.
     package var keepsFileSizes: Bool = true
+    /// False only in legacy editions.
+    package var limitsApplyRate: Bool = true
     package var hasFileOwners: Bool = false
     package var hasPrometheus: Bool = false
     /// The version of shard_test.py. Only legacy editions have version 1.

@@ -90,6 +90,7 @@ package struct Sandbox: Sendable {
                 keepsFileSizes: configuration.models.keepsFileSizes,
                 hasRealisticOplog: configuration.models.hasRealisticOplog,
                 hasOplogDiffs: configuration.models.hasOplogDiffs,
+                limitsApplyRate: configuration.models.limitsApplyRate,
                 hasFileOwners: configuration.models.hasFileOwners),
             generator: generator.split(), at: start)
         cluster.indexBuildRate = configuration.indexBuildRate

@@ -88,6 +88,7 @@ package struct SandboxConfiguration: Sendable, Hashable {
             case "fileOwners": models.hasFileOwners = try Self.flag(value, key)
             case "oplogDiffs": models.hasOplogDiffs = try Self.flag(value, key)
             case "realisticOplog": models.hasRealisticOplog = try Self.flag(value, key)
+            case "realisticProcesses": models.limitsApplyRate = try Self.flag(value, key)
             case "prometheus": models.hasPrometheus = try Self.flag(value, key)
             case "keepFileSizes": models.keepsFileSizes = try Self.flag(value, key)
             case "indexBuildRate": indexBuildRate = try Self.count(value, key, in: Self.indexBuildRates)

@@ -28,6 +28,8 @@ package struct Topology: Sendable, Hashable {
     package let hasRealisticOplog: Bool
     /// Whether the oplog shows an update as a diff. It is stored as the new document in any case.
     package let hasOplogDiffs: Bool
+    /// Whether the size of oplog entries limits how fast a member applies them. False only in legacy editions.
+    package let limitsApplyRate: Bool
     /// Whether a new directory belongs to root, so that the service needs a `chown`.
     package let hasFileOwners: Bool
 
@@ -38,7 +40,8 @@ package struct Topology: Sendable, Hashable {
         shards: [String], replicas: Int = 3, routers: Int = 1, configServers: Int = 3, tier: String = "M40",
         region: String = "EU_WEST_2", memberRegions: [String] = [], shardRegions: [String: String] = [:],
         sharded: Bool = true, authorization: Bool = false, hosts: [String] = [], keepsFileSizes: Bool = true,
-        hasRealisticOplog: Bool = false, hasOplogDiffs: Bool = false, hasFileOwners: Bool = false
+        hasRealisticOplog: Bool = false, hasOplogDiffs: Bool = false, limitsApplyRate: Bool = true,
+        hasFileOwners: Bool = false
     ) {
         self.shards = shards
         self.replicas = replicas
@@ -54,6 +57,7 @@ package struct Topology: Sendable, Hashable {
         self.keepsFileSizes = keepsFileSizes
         self.hasRealisticOplog = hasRealisticOplog
         self.hasOplogDiffs = hasOplogDiffs
+        self.limitsApplyRate = limitsApplyRate
         self.hasFileOwners = hasFileOwners
     }
 }

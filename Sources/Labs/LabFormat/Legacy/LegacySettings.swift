@@ -15,12 +15,12 @@ package struct LegacySettings: Sendable, Hashable {
 }
 
 extension Lab {
-    /// The obsolete keys that still apply. The samples of operations/restore in 0.10.0 and 0.11.0 need an oplog without
-    /// diffs, and those of scale-out/setup and scale-out/execute in 0.1.0 to 0.5.0 need version 1 of the script. That of
-    /// on-call/full-disk in 0.6.0 needs a disk that deletions empty.
-    private static let legacySandboxKeys: Set<String> = ["keepFileSizes", "loadTest", "oplogDiffs"]
-
     /// Replaces today's defaults with those of the release that the lab names.
+    ///
+    /// The obsolete keys still apply. The samples of operations/restore in 0.10.0 and 0.11.0 need an oplog without
+    /// diffs, and those of scale-out/setup and scale-out/execute in 0.1.0 to 0.5.0 need version 1 of the script. That of
+    /// on-call/full-disk in 0.6.0 needs a disk that deletions empty. That of mongodb/regional-reads in 0.2.0 needs an
+    /// unlimited apply rate, which is all that `realisticProcesses: false` still changes.
     ///
     /// - Parameter rejected: The risks in the front matter's `rejects`.
     mutating func applyLegacySettings(frontMatter: Fields, rejected: [RiskKind]) {
@@ -32,15 +32,12 @@ extension Lab {
                 || steps.contains { $0.rejectedRisks.contains(.memberDown) },
             gradesAllWrites: isWritten(for: [0, 10, 0]), followsComposeSpecification: isWritten(for: [0, 12, 0]),
             hashedSandbox: hasSafeDefaults ? Self.addingRealisticSwitches(to: sandbox) : sandbox)
-        sandbox.removeAll { Self.obsoleteSandboxKeys.subtracting(Self.legacySandboxKeys).contains($0.key) }
         var defaults = usesLoadScript ? [SandboxParameter(default: "1", for: "loadTest")] : []
         if !hasSafeDefaults {
             if frontMatter.entry("scenario") == nil { fixesScenario = false }
             if frontMatter.entry("documents") == nil { fixesDocuments = false }
             rejectedRisks = rejected
-            defaults += ["filesystemCache", "keepFileSizes", "realisticOplog", "oplogDiffs"].map {
-                SandboxParameter(default: "false", for: $0)
-            }
+            defaults += Self.realisticSwitches.map { SandboxParameter(default: "false", for: $0) }
         }
         let written = Set(sandbox.map(\.key))
         sandbox += defaults.filter { !written.contains($0.key) }

@@ -3,7 +3,7 @@ extension Lab {
     static let obsoleteSandboxKeys: Set<String> = ["keepFileSizes", "loadTest", "oplogDiffs", "realisticProcesses"]
 
     /// The keys that are hashed last, and with their default if the lab does not set them.
-    private static let realisticSwitches: [String] = [
+    static let realisticSwitches: [String] = [
         "filesystemCache", "keepFileSizes", "oplogDiffs", "realisticOplog", "realisticProcesses",
     ]
 

@@ -41,11 +41,12 @@ extension Cluster {
         }
         guard let (end, count) = nextBatch(of: member, from: source, on: shard) else { return }
         guard count >= 0 else { return startResync(of: member, on: shard) }
-        let start = self[shard, member].applied
-        let bytes = shards[shard.slot].read(self[shard, source].history) { $0.oplog.size(after: start, upTo: end) }
-        let work =
-            ReplicationTimes.batch + Micros(count) * ReplicationTimes.entry
-            + bytes / ReplicationTimes.appliedBytesPerMicrosecond
+        var work = ReplicationTimes.batch + Micros(count) * ReplicationTimes.entry
+        if topology.limitsApplyRate {
+            let start = self[shard, member].applied
+            let bytes = shards[shard.slot].read(self[shard, source].history) { $0.oplog.size(after: start, upTo: end) }
+            work += bytes / ReplicationTimes.appliedBytesPerMicrosecond
+        }
         let span = onDisk(work, of: member, on: shard)
         let batch = shards[shard.slot].replicaSet.start(
             .init(source: source, end: end, duration: delay + span), by: member)
@@ -69,10 +70,13 @@ extension Cluster {
         let from = self[shard, member].applied
         let end = self[shard, source].applied
         let delay = self[shard, member].settings.secondaryDelaySecs
+        let limitsBytes = topology.limitsApplyRate
         return shards[shard.slot].read(self[shard, source].history) { history in
             guard history.oplog.covers(from: from) else { return (.none, -1) }
-            let maximum = min(
-                ReplicationTimes.batchEntries, history.oplog.count(after: from, filling: ReplicationTimes.batchBytes))
+            var maximum = ReplicationTimes.batchEntries
+            if limitsBytes {
+                maximum = min(maximum, history.oplog.count(after: from, filling: ReplicationTimes.batchBytes))
+            }
             guard delay > 0 else { return history.oplog.batch(after: from, upTo: end, maximum: maximum) }
             let newestAllowed = VirtualDate.seconds(now) - delay
             func due(among count: Int) -> ArraySlice<OpTime> {

@@ -60,8 +60,8 @@ extension Platform {
             shards: (1...max(made.shards, 1)).map { ShardNames.name($0) }, replicas: made.replicas,
             routers: configuration.routers, tier: made.tier.name, region: made.region.atlasName,
             keepsFileSizes: configuration.models.keepsFileSizes,
-            hasRealisticOplog: configuration.models.hasRealisticOplog, hasOplogDiffs: configuration.models.hasOplogDiffs
-        )
+            hasRealisticOplog: configuration.models.hasRealisticOplog,
+            hasOplogDiffs: configuration.models.hasOplogDiffs, limitsApplyRate: configuration.models.limitsApplyRate)
         trace.combine(cluster.trace.value)
         let indexBuildRate = cluster.indexBuildRate
         cluster = Cluster(topology, generator: generator.split(), at: now)
