@@ -13,7 +13,7 @@ from support.program import Program, free_port
 from support.server import Server
 from support.terminal import Terminal
 
-PAGES = {str(page.relative_to(ROOT / "Docs").with_suffix("")) for page in ROOT.glob("Docs/*/*.md")}
+PAGES = {str(page.relative_to(ROOT / "Docs").with_suffix("")) for page in ROOT.glob("Docs/*/*.md")} | {"Changelog"}
 
 
 @pytest.fixture(scope="module")

@@ -15,6 +15,13 @@ enum ManualRoutes {
             return .page(
                 await host.render(for: queue) { query.isEmpty ? ManualPage.contents : ManualPage.results(for: query) })
         }
+        @Sendable func page(named name: String) async throws -> String {
+            guard let entry = Manual.entry(named: name) else { throw SiteError(.notFound, "Page not found.") }
+            return await host.render(for: queue) { ManualPage.page(entry) }
+        }
+        router.get(path + "/:topic", for: .anonymous) { _, context in
+            .page(try await page(named: context.parameters.require("topic")))
+        }
         router.get(path + "/:topic/:name", for: .anonymous) { request, context in
             let topic = try context.parameters.require("topic")
             let name = try context.parameters.require("name")
@@ -22,10 +29,7 @@ enum ManualRoutes {
                 return StaticFile(type: image.info.format.mediaType, bytes: image.bytes, isCompressible: false)
                     .response(to: request, cacheControl: "max-age=3600")
             }
-            guard let entry = Manual.entry(named: "\(topic)/\(name)") else {
-                throw SiteError(.notFound, "Page not found.")
-            }
-            return .page(await host.render(for: queue) { ManualPage.page(entry) })
+            return .page(try await page(named: "\(topic)/\(name)"))
         }
     }
 }
