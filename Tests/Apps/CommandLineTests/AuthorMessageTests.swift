@@ -76,7 +76,7 @@ extension CommandLineTests {
             let check = "db.items.countDocuments({ n: 1 }) == 0   // One is left.\n"
             let guarded = "db.items.countDocuments() == 1   // It is missing.\n"
             let lab = """
-                \(Self.lab.split(separator: "```check")[0])
+                \(Self.lab.replacing("sandbox:", with: "documents: open\nsandbox:").split(separator: "```check")[0])
                 ```shell setup
                 db.items.insertOne({ n: 1 })
                 ```
@@ -92,7 +92,7 @@ extension CommandLineTests {
                 ```
 
                 """
-            #expect(try output("test", lab).contains("shortcut") != isGuarded)
+            #expect(try output("test", lab, status: isGuarded ? 0 : 1).contains("shortcut") != isGuarded)
         }
 
         @Test func aCourseHasTheDefaultModesOfALab() throws {

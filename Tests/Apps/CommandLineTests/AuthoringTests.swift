@@ -156,7 +156,7 @@ extension CommandLineTests {
                 let (new, old) = (shardlab.folder.appending(path: "new.txt"), "labs/sample/shop.md")
                 #expect(rename(new.path, shardlab.folder.appending(path: old).path) == 0)
                 try terminal.wait(for: end, times: 3)
-                try terminal.wait(for: "sample/shop: 6 tests passed with 1 seed.", times: 2)
+                try terminal.wait(for: "sample/shop: 7 tests passed with 1 seed.", times: 2)
                 try shardlab.write(Shardlab.lab + "\n\n![A shelf](shelf.svg)\n", to: old)
                 try terminal.wait(for: end, times: 4)
                 try shardlab.write("GIF89a", to: "labs/sample/shelf.svg")

@@ -16,7 +16,7 @@ extension CommandLineTests {
             func wait(for text: String, on path: String) throws {
                 try eventually("\"\(text)\" on \(path)") { page(path).contains(text) }
             }
-            try wait(for: "6 tests passed.", on: "/preview")
+            try wait(for: "7 tests passed.", on: "/preview")
             #expect(page("/labs/preview/lab?from=1").contains("Insert one item."))
 
             try shardlab.write(Shardlab.lab.replacing("Insert one item.", with: "Put one in."), to: "new.txt")
@@ -30,7 +30,7 @@ extension CommandLineTests {
             #expect(page("/labs/preview/lab?from=1").contains("Put one in."))
 
             try shardlab.write(Shardlab.lab.replacing("[{ _id: 1 }, { _id: 2 }]", with: "[{ _id: 1 }]"), to: old)
-            try wait(for: "1 of 4 tests failed.", on: "/preview")
+            try wait(for: "1 of 5 tests failed.", on: "/preview")
             #expect(page("/preview?play=wrong1").contains("fails no task. Expected it to fail &quot;An item&quot;."))
             terminal.type("\u{3}")
             #expect(try terminal.status() == 0)

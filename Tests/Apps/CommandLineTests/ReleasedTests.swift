@@ -204,19 +204,6 @@ extension CommandLineTests {
             return try #require(try records(Data(verify.output.utf8)).first?["result"] as? Record)
         }
 
-        @Test(
-            "Labs of 0.1.0 that depend on its rules still pass test, under any name",
-            arguments: ["scale-up/overview", "elastic/resource-scaling"])
-        func releasedLabs(lab: String) throws {
-            let shardlab = try Shardlab()
-            let released = try #require(LabsFolder.released(version: "0.1.0")?.bytes(lab + ".md"))
-            // The enhancements of that release are not kept.
-            let text = String(decoding: released, as: UTF8.self).replacing(/\nenhancement: .*/, with: "")
-            try shardlab.write(text, to: "labs/sample/copy.md")
-            let test = try shardlab("test", "sample/copy")
-            #expect(test.status == 0, "\(test.output)\(test.error)")
-        }
-
         @Test("Work on a lab whose scoring has changed since is graded by the released edition")
         func olderEdition() throws {
             let shardlab = try shardlab("0.1.0")

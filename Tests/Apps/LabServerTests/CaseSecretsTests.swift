@@ -106,7 +106,7 @@ struct CaseSecretsTests {
         points: 0
         playback: incident
         ```
-        [Press Play](scene:) now. It was a long night.
+        [Press Play](watch:) now. It was a long night.
         """
     }
 

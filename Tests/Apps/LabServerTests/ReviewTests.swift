@@ -21,7 +21,8 @@ struct ReviewTests {
 
         let last = try await group.work(of: learner).body
         #expect(last.contains("Input 5 of 5") && last.contains("Step 1 passed") && last.contains("Learner &lt;i"))
-        #expect(last.matches(of: /<\/code> <span class="tag \w+">(\w+)/).map(\.1) == ["error", "solution", "passed"])
+        let tags = last.matches(of: /<\/(?:code|span)> <span class="tag \w+">(\w+)/).map(\.1)
+        #expect(tags == ["error", "solution", "passed"])
         #expect(!last.contains("<form") && !last.contains("<u>") && !last.contains("href=\"/labs/"))
         let earlier = try await group.work(of: learner, "?input=3").body
         #expect(earlier.contains("0 of 1 done") && !earlier.contains("id=\"exchange-4\""))
@@ -39,7 +40,8 @@ struct ReviewTests {
 
     @Test("Staff see the risks of a passed step as the learner does, with names as text")
     func risks() async throws {
-        let group = try await SmallClass()
+        let accepting = SampleLab.shop.replacing("points: 4", with: "points: 4\naccepts: { empty-key-field: A test. }")
+        let group = try await SmallClass(adding: ["sample/shop.md": accepting])
         let own = try await group.site.type(
             "sh.shardCollection('x.y', { '<u>*a*': 1 }); db.getSiblingDB('x').y.insertOne({})",
             "db.items.insertOne({ _id: 1 })", ":check", at: lab, headers: group.first.headers)

@@ -27,8 +27,8 @@ struct SmallClass {
     var path: String { "/classes/\(labClass.id)" }
 
     /// - Parameter deadlines: the labs of the class; by default it has all.
-    init(deadlines: [String: Int64?]? = nil) async throws {
-        let site = try Site.withCourses(learner: nil, access: .personalLinks(hostNames: []))
+    init(deadlines: [String: Int64?]? = nil, adding files: [String: String] = [:]) async throws {
+        let site = try Site.withCourses(learner: nil, access: .personalLinks(hostNames: []), adding: files)
         let classes = ClassStore(site.host.store)
         var labClass = try #require(classes.classes().first)
         (labClass.hasAllLabs, labClass.timeZone) = (deadlines == nil, "Europe/Berlin")

@@ -105,13 +105,14 @@ struct StoreSizeTests {
             .keys.sorted()
     }
 
-    /// A slow input polls for a stop signal and announces itself, so a busy machine runs those statements more often.
-    /// For them, this is the average of one run.
+    /// A slow input polls for a stop signal and announces itself, and the server polls for queued replays. A busy
+    /// machine runs those statements more often, so for them this is the average of one run.
     private static func steps(from before: [String: Usage], to after: [String: Usage]) -> [String: Int] {
         var steps: [String: Int] = [:]
         for (sql, end) in after {
             let start = before[sql] ?? Usage()
-            let divisor = sql.contains("running_input") ? max(end.runs - start.runs, 1) : 1
+            let isPolled = sql.contains(/running_input|is_pending = TRUE|^BEGIN$|^ROLLBACK$/)
+            let divisor = isPolled ? max(end.runs - start.runs, 1) : 1
             steps[sql] = (end.steps - start.steps) / divisor
         }
         return steps
