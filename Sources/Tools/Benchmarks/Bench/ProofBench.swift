@@ -82,7 +82,7 @@ extension Benchmark {
             "atlas.createDatabaseUser",
             [
                 "project": "proof", "username": "main_user", "password": "correct-horse",
-                "roles": [["role": "readWriteAnyDatabase", "db": "admin"]],
+                "roles": [["role": "atlasAdmin", "db": "admin"]],
             ])
         let address = try run.call("ec2.instance", "load-host").document?["publicIpAddress"] ?? .null
         try run.call("atlas.addAccessListEntry", ["project": "proof", "ipAddress": address, "comment": "load host"])
