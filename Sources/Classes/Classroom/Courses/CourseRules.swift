@@ -110,11 +110,20 @@ package final class CourseRules: Sendable {
             texts != nil && folder?.isUpload == false && texts?.path == folder?.path(header.lab + ".md")
         // Earlier versions computed the hash differently.
         let logics = [header.logic, played?.logic]
-        let edition = Edition(
-            lab: played?.lab, isKnown: isOwnFile || known.editions(header).contains { logics.contains($0.logic) },
-            logic: logics[1])
+        let isKnown =
+            isOwnFile || known.editions(header).contains { logics.contains($0.logic) }
+            || texts.map { isLegacyReading(ofKnown: $0, header) } ?? false
+        let edition = Edition(lab: played?.lab, isKnown: isKnown, logic: played?.logic)
         editions.withLock { $0[header.logic] = edition }
         return edition
+    }
+
+    /// Whether only its legacy settings distinguish an edition from a file of the library.
+    private func isLegacyReading(ofKnown texts: LogicTexts, _ header: JournalHeader) -> Bool {
+        guard texts.isLegacy else { return false }
+        var today = texts
+        today.isLegacy = false
+        return today.edition.flatMap { known.edition(of: header.lab, logic: $0.logic) } != nil
     }
 
     package func replaysInKnownEdition(_ summary: AttemptSummary, replayer: Replayer? = nil) throws(StoreError)
