@@ -9,7 +9,7 @@ from contextlib import closing
 
 import pytest
 from support.learners import LAB, SOLUTION
-from support.paths import ROOT
+from support.paths import RELEASED, ROOT
 from support.visitor import Visitor
 from support.writing import LAB as WRITTEN_LAB
 from support.writing import SOLUTION as WRITTEN_SOLUTION
@@ -102,6 +102,19 @@ def test_an_archived_edition_does_not_count_for_new_work(program):
     program.output("submit", lab, "--labs", "old", "--learner", "Ann", "-o", "a.submission")
     assert grades(program, "a.submission", "--labs", "old")[0] == 0
     assert grades(program, "a.submission")[:2] == (1, {})
+
+
+def test_an_older_edition_than_the_class_has_waits_for_a_decision(program):
+    lab = "scale-out/overview"
+    shutil.copy(RELEASED / "0.2.0/bo-chen-scale-out-overview.submission", program.folder / "bo.submission")
+    for name in ("Ann", "Cy"):
+        hand_in(program, name, f"{name}.submission", lab=lab, lines=[":solution run", ":check"])
+    assert grades(program, "bo.submission", "Ann.submission")[0] == 0
+    files = ["bo.submission", "Ann.submission", "Cy.submission"]
+    code, cells, remarks = grades(program, *files)
+    assert (code, sorted(cells)) == (1, ["Ann", "Cy"])
+    assert "--accept bo.submission" in remarks
+    assert "Bo Chen" in grades(program, *files, "--accept", "bo.submission")[1]
 
 
 def test_written_answers_count_towards_the_maximum(program):

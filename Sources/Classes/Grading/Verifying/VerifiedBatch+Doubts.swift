@@ -9,6 +9,7 @@ extension VerifiedBatch {
         let matches = roster.map { RosterMatching($0, people: submitters.map(\.person)).matches }
         let entries = submitters.indices.map { matches?[$0].entry?.key }
         doubtCopies(among: submitters, entries: entries)
+        doubtOlderEditions()
         if roster != nil { doubtNamesakes(among: submitters) }
         for index in results.indices where results[index].hasUnreliableClock && results[index].due != nil {
             doubt(index, because: "The deadline cannot be applied, because its times are unreliable.")
@@ -37,6 +38,20 @@ extension VerifiedBatch {
             for (index, submitter) in group where submitters[submitter].rosterKey == nil {
                 let other = owner(submitter) == owner(group[0].submitter) ? second : group[0]
                 doubt(index, because: "Somebody else handed in the same attempt: \(results[other.file].file).")
+            }
+        }
+    }
+
+    /// A learner can claim any release, and with it an easier edition. Only the other files show which one the class has.
+    private mutating func doubtOlderEditions() {
+        let submitted = results.indices.filter { results[$0].verification.accepted && !results[$0].isStored }
+        for files in Dictionary(grouping: submitted, by: { results[$0].lab }).values {
+            let editions = Dictionary(grouping: files) { results[$0].gradedBy }.values
+            guard let usual = editions.first(where: { $0.count * 2 > files.count }),
+                let oldest = usual.compactMap({ results[$0].verification.behaviour }).min()
+            else { continue }
+            for index in files where results[index].verification.behaviour ?? oldest < oldest {
+                doubt(index, because: "Most files for this lab are from a later release, with another edition of it.")
             }
         }
     }
