@@ -63,7 +63,11 @@ package final class Attempt: Sendable {
         self.lock = lock
         let lines = try Self.stored { () throws(StoreError) in try store.lines(of: held) }
         if let begun, lines.isEmpty, held.header == header {
-            (self.session, remainingLines, saved, change, isUpgraded) = (begun, [], held, nil, false)
+            self.session = begun
+            remainingLines = []
+            saved = held
+            change = nil
+            isUpgraded = false
             (editionOffer, needsRegrade) = (nil, false)
             return
         }

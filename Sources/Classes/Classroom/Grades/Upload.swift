@@ -87,7 +87,8 @@ package struct UploadResult: Sendable, Hashable, Codable {
             maxPoints: Int, passedSteps: Int, history: [Activity.Reached], isFromHome: Bool, mode: Mode? = nil,
             written: WrittenWork? = nil, labCase: String? = nil, unchecked: Activity.Reached? = nil
         ) {
-            (self.labCase, self.unchecked) = (labCase, unchecked)
+            self.labCase = labCase
+            self.unchecked = unchecked
             (self.maxPoints, self.passedSteps, self.written) = (maxPoints, passedSteps, written)
             (self.history, self.isFromHome, self.mode) = (history, isFromHome, mode)
         }

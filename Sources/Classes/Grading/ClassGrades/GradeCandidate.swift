@@ -27,7 +27,8 @@ struct GradeCandidate {
 
     mutating func limit(toVerified points: Int) {
         history = history.map { Activity.Reached(clock: $0.clock, points: min($0.points, points)) }
-        (uncheckedHistory, verifiedPoints) = ([], points)
+        uncheckedHistory = []
+        verifiedPoints = points
     }
 
     /// - Parameter ended: When the class ended. Nothing changes after that.

@@ -72,7 +72,8 @@ extension Grader {
         map(items, progress: progress) { item, grade in
             var file = item.file(in: classes)
             // The class counts these points already.
-            (file.isAcceptedByStaff, file.isInClass) = (true, true)
+            file.isAcceptedByStaff = true
+            file.isInClass = true
             return grade(file)
         }
     }

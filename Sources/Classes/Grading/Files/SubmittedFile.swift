@@ -43,7 +43,8 @@ package struct SubmittedFile: Codable, Sendable, Hashable {
     /// - Parameter owner: The learner, for stored work.
     func applying(_ rules: VerifyRules, owner: String? = nil) -> SubmittedFile {
         var file = self
-        (file.deadlines, file.owner) = (rules.deadlines, owner)
+        file.deadlines = rules.deadlines
+        file.owner = owner
         file.isAcceptedByStaff = rules.accepts(owner ?? name)
         return file
     }

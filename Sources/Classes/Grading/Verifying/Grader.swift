@@ -66,7 +66,8 @@ package enum Grader: Sendable {
         }
         return { file in
             var result = replay(file)
-            (result.isAcceptedByStaff, result.isInClass) = (file.isAcceptedByStaff, file.isInClass)
+            result.isAcceptedByStaff = file.isAcceptedByStaff
+            result.isInClass = file.isInClass
             return result
         }
     }

@@ -24,7 +24,9 @@ package struct VerifiedBatch {
 
     /// For results that have their deadlines applied already.
     init(dated results: [VerifiedFile], rules: VerifyRules) {
-        (self.results, strays, self.rules) = (results, [], rules)
+        self.results = results
+        strays = []
+        self.rules = rules
     }
 
     mutating func append(_ other: VerifiedBatch) {

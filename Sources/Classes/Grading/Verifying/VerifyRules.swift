@@ -8,7 +8,9 @@ package struct VerifyRules: Sendable {
     private let acceptedKeys: Set<String>
 
     package init(deadlines: Deadlines = Deadlines(), lab: String? = nil, accepted: [String] = []) {
-        (self.deadlines, self.lab, self.accepted) = (deadlines, lab, accepted)
+        self.deadlines = deadlines
+        self.lab = lab
+        self.accepted = accepted
         acceptedKeys = Set(accepted.map(NameWords.identifier))
     }
 

@@ -161,7 +161,9 @@ final class SQLiteBackend: StoreBackend, @unchecked Sendable {
         guard present != file || seemedDamaged || isReadOnly && access(path, W_OK) == 0 else { return }
         (database, _) = try ProgressFile.open(path, in: folder, creates: false)
         if present != file { report("\(path) was replaced and has been reopened.") }
-        (file, seemedDamaged, isReadOnly) = (present, false, false)
+        file = present
+        seemedDamaged = false
+        isReadOnly = false
     }
 }
 

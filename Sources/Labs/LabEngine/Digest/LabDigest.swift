@@ -17,8 +17,8 @@ package enum LabDigest {
         if lab.numberStyle != .point { digest.add("decimal separator", String(lab.numberStyle.decimalSeparator)) }
         if lab.fixesScenario { digest.add("fixed scenario") }
         if lab.fixesDocuments { digest.add("fixed documents") }
-        if lab.legacy?.hasSafeDefaults != false { digest.add("safe defaults") }
-        if lab.legacy?.hasStrictRisks != false { digest.add("strict risks") }
+        if lab.legacy.hasSafeDefaults { digest.add("safe defaults") }
+        if lab.legacy.hasStrictRisks { digest.add("strict risks") }
         digest.add("modes", lab.modes.map(\.rawValue))
         for parameter in lab.hashedSandbox {
             switch parameter.value {
@@ -35,7 +35,8 @@ package enum LabDigest {
         if !lab.cases.isEmpty { digest.add(lab.isPuzzle ? "puzzle cases" : "cases", lab.cases.map(\.id)) }
         add(lab.setup, lab.data, to: &digest)
         for step in lab.steps.prefix(count) { add(step, of: lab, to: &digest) }
-        if lab.gradesAllWrites, lab.steps.prefix(count).flatMap(\.exercises).contains(where: { $0.test == nil }) {
+        if lab.legacy.gradesAllWrites, lab.steps.prefix(count).flatMap(\.exercises).contains(where: { $0.test == nil })
+        {
             digest.add("grades all writes")
         }
         return digest.hash

@@ -25,7 +25,7 @@ struct QueryGrader: Sendable {
         expected = QueryRun(result: state.authorsShell(for: exercise).query(exercise.answer, on: &sandbox))
         guard let trace = expected.result.trace, trace.mayHaveWritten else { return }
         let endsWithRead = trace.finalWrite == nil && expected.value != nil
-        if endsWithRead, !lab.gradesAllWrites, !block.keepsChange { return }
+        if endsWithRead, !lab.legacy.gradesAllWrites, !block.keepsChange { return }
         var writing = self
         writing.writes = true
         writing.comparesValue = false

@@ -35,7 +35,7 @@ extension SessionState {
         if plan.lab.fixesScenario { shell.scenario = ScenarioWatch(hidesFaults: hidesCase) }
         shell.hidesCause = hidesCase
         sandbox.hidesFaults = hidesCase
-        if plan.lab.legacy?.hasStrictRisks == false { sandbox.useNarrowRisks() }
+        if !plan.lab.legacy.hasStrictRisks { sandbox.useNarrowRisks() }
         sandbox.rules = rules
         do { try shellBox.value.install(plan.lab.hostFolder, on: &sandboxBox.value) } catch {
             throw .sandbox(lab: plan.lab.id, message: error.text)

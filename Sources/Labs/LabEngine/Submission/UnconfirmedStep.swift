@@ -13,8 +13,10 @@ package struct UnconfirmedStep: Sendable, Hashable, Codable, CustomStringConvert
     init?(step: Int, score: StepScore) {
         guard score.points > score.replayedPoints || score.passed && !score.passesInReplay else { return nil }
         self.step = step
-        (claimedPoints, claimedPass) = (score.points, score.passed)
-        (replayedPoints, replayedPass) = (score.replayedPoints, score.passesInReplay)
+        claimedPoints = score.points
+        claimedPass = score.passed
+        replayedPoints = score.replayedPoints
+        replayedPass = score.passesInReplay
     }
 
     package var description: String {

@@ -110,7 +110,8 @@ extension Grading {
                 return
             }
             if first == nil || fallback.unconfirmed == nil && verification.unconfirmed != nil {
-                (first, fallback) = (edition, verification)
+                first = edition
+                fallback = verification
             }
         }
         if let first, acceptsClaim, fallback.unconfirmed != nil {

@@ -4,7 +4,7 @@ import ShellSyntax
 extension Lab {
     /// Whether it has Compose files, and reads their variables as Docker Compose does.
     package var followsComposeSpecification: Bool {
-        legacy?.followsComposeSpecification != false && sandbox.contains { $0.key == "compose" }
+        legacy.followsComposeSpecification && sandbox.contains { $0.key == "compose" }
     }
 
     /// Reads the files that the sandbox's `compose` and `files` name.

@@ -1,17 +1,20 @@
 import Signatures
 
 /// The settings of a legacy edition: one that was stored, packed or bundled before 0.14.0, when `shardlab` selected
-/// the rules. Its tasks may need what is forbidden today, and its work is stored under the hash of these settings.
+/// the rules. Its tasks may need what is forbidden today, and the released samples are stored under the hash of these
+/// settings.
+///
+/// The defaults are today's rules.
 package struct LegacySettings: Sendable, Hashable {
     /// Whether constraints and realistic switches are on unless the lab turns them off.
-    package let hasSafeDefaults: Bool
+    package var hasSafeDefaults = true
     /// False for the narrower conditions of 0.12.0.
-    package let hasStrictRisks: Bool
+    package var hasStrictRisks = true
     /// Whether an answer's change counts even if the answer ends with a read.
-    package let gradesAllWrites: Bool
+    package var gradesAllWrites = true
     /// False to keep the variables' values of 0.11.0, such as a password that learners have typed.
-    let followsComposeSpecification: Bool
-    let hashedSandbox: [SandboxParameter]
+    var followsComposeSpecification = true
+    var hashedSandbox: [SandboxParameter]?
 }
 
 extension Lab {

@@ -34,9 +34,8 @@ package enum BuiltInConstraint: Sendable, Hashable {
 extension Lab {
     /// Documents are protected for as long as a check or a goal may depend on them.
     package func builtInConstraints(of step: Step) -> [BuiltInConstraint] {
-        let isStrict = legacy?.hasStrictRisks != false
         let risks = (step.rejectedRisks + inheritedRisks(of: step)).map {
-            BuiltInConstraint.risk($0, isStrict: isStrict, isOfStep: step.rejectedRisks.contains($0))
+            BuiltInConstraint.risk($0, isStrict: legacy.hasStrictRisks, isOfStep: step.rejectedRisks.contains($0))
         }
         guard fixesDocuments, !step.allowed.contains(where: { $0.name == ScenarioEntry.documents }),
             steps.contains(where: { $0.line >= step.line && $0.gradesSandbox })

@@ -9,7 +9,7 @@ extension Lab {
 
     /// The settings of the sandbox as the logic hash has them.
     package var hashedSandbox: [SandboxParameter] {
-        if let legacy { return legacy.hashedSandbox }
+        if let stored = legacy.hashedSandbox { return stored }
         // A legacy edition of the same text has version 1 of the script.
         let script = usesLoadScript ? [SandboxParameter(default: "2", for: "loadTest")] : []
         return Self.addingRealisticSwitches(to: sandbox + script)

@@ -22,8 +22,8 @@ package struct Lab: Sendable, Hashable {
     /// The parts of the version in the front matter's `shardlab`: the release that the lab needs.
     package internal(set) var release: [Int]?
     package internal(set) var releasePosition: SourcePosition?
-    /// Nil unless this is a legacy edition.
-    package internal(set) var legacy: LegacySettings?
+    /// Only a legacy edition changes them.
+    package internal(set) var legacy = LegacySettings()
     package internal(set) var testFile: TestFile?
     /// The default scene, for steps that name none.
     package internal(set) var scene: LabReference?
