@@ -15,8 +15,8 @@ extension Shell {
             their options. To look one up, run `shardlab docs insertMany`, or `help("traffic.start")` in the shell. These pages are
             generated from the tables that also drive dispatch, completion and `help()`.
 
-            Values, functions, loops, templates and destructuring work as in JavaScript. There are no classes, promises (nothing needs
-            `await`), modules or labels. Dates are in UTC, and the current time is the sandbox's virtual time. Regular expressions match
+            Values, functions, loops, templates and destructuring work as in JavaScript. `async`, `await` and `Promise.all` are accepted, and calls still run one after the other.
+            There are no other promises, and no classes, modules or labels. Dates are in UTC, and the current time is the sandbox's virtual time. Regular expressions match
             in linear time and have no back references. `use NAME`, `show dbs`, `show collections`, `show users`,
             `show roles`, `show profile`, `it`, `help` and `exit` work as in mongosh. An unknown option of a database, collection or session method
             prints a warning, and is an error on a real cluster. A method of mongosh that is not listed here says why it is not available.

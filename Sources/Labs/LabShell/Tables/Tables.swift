@@ -15,7 +15,8 @@ enum Tables {
     /// The global names that refer to a table.
     static let namespaces: [String] =
         Platform.namespaces.map(\.name) + [
-            "sh", "rs", "faults", "servers", "saga", "prometheus", "Math", "JSON", "EJSON", "Object", "Array", "String",
+            "sh", "rs", "faults", "servers", "saga", "prometheus", "Math", "JSON", "EJSON", "Promise", "Object",
+            "Array", "String",
             "Number",
             "Boolean", "Date", "Set", "Map", "RegExp", "Error", "TypeError", "RangeError", "console", "Mongo",
             "ObjectId", "ISODate", "UUID", "Long", "Int32", "Double", "Decimal128", "NumberLong", "NumberInt",

@@ -48,7 +48,7 @@ extension Parser {
     mutating func forStatement() throws(SyntaxDiagnostic) -> Statement.Kind {
         try advance()
         return try scoped { (parser) throws(SyntaxDiagnostic) in
-            if parser.at(.await) { throw parser.unexpected() }
+            if parser.at(.await) { try parser.advance() }
             try parser.expect(.leftParen, in: "for")
             if case .keyword(let keyword) = parser.token.kind, [.let, .const, .var].contains(keyword) {
                 return try parser.forWithDeclaration(keyword)

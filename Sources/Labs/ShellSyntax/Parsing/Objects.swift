@@ -44,7 +44,10 @@ extension Parser {
                     token.span, "A dotted name must be quoted.", remedy: "Write \"\(name).x\"."
                 )
             }
-            if name == "async", case .identifier = token.kind { throw needlessAsync(at: span) }
+            if name == "async", case .identifier = token.kind {
+                let key = try propertyKey().0
+                return .keyed(key, try method(key, from: span.start))
+            }
             if !at(.comma), !at(.rightBrace), token.kind != .end { throw unexpected() }
             return .shorthand(name, span, defaultValue: nil)
         }

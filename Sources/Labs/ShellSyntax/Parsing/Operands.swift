@@ -8,6 +8,12 @@ extension Parser {
             let target = try assignmentTarget(operand, plain: false)
             return try node(.update(increment: increment, prefix: true, target), from: start, over: [operand])
         }
+        if at(.await) {
+            // No value is a promise, so `await x` is `(x)`.
+            try advance()
+            let operand = try nested { (parser) throws(SyntaxDiagnostic) in try parser.unary() }
+            return try node(.parenthesised(operand), from: start, over: [operand])
+        }
         guard let op = unaryOperator() else { return try postfix() }
         try advance()
         let operand = try nested { (parser) throws(SyntaxDiagnostic) in try parser.unary() }
@@ -95,7 +101,6 @@ extension Parser {
     private mutating func call(_ base: Expression, _ start: Int, optional: Bool) throws(SyntaxDiagnostic) -> Expression
     {
         let arguments = try arguments()
-        if at(.arrow), case .identifier("async") = base.kind { throw needlessAsync(at: base.span) }
         return try node(
             .call(base, arguments, optional: optional), from: start, over: [base] + arguments.map(\.expression))
     }

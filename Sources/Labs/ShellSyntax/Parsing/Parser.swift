@@ -123,14 +123,7 @@ package struct Parser {
         }
     }
 
-    func needlessAsync(at span: SourceSpan) -> SyntaxDiagnostic {
-        SyntaxDiagnostic(span, "async is not needed.", remedy: Self.synchronousRemedy)
-    }
-
-    private static let synchronousRemedy = "Commands are synchronous here: remove it."
-
     private static let unknownKeywordRemedies: [String: String] = [
-        "await": synchronousRemedy,
         "class": "Use an object and functions.",
         "this": "Use it in a method, or in a function that is not an arrow function.",
         "import": "Modules are not supported.",

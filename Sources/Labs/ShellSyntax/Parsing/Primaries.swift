@@ -48,14 +48,23 @@ extension Parser {
             try checkBindable(name, span)
             return try arrow([PatternElement(pattern: .name(name, span))], rest: nil, from: span.start, height: 0)
         }
-        if name == "async", !token.newlineBefore {
-            switch token.kind {
-            case .keyword(.function), .identifier: throw needlessAsync(at: span)
-            default: break
-            }
-        }
+        if name == "async", let function = try asyncFunction(mayBeArrow: mayBeArrow) { return function }
         if name == "arguments" { usesArguments = true }
         return try node(.identifier(name), from: span.start)
+    }
+
+    /// The function after `async`, which has no effect, because commands are synchronous. Nil if none follows.
+    private mutating func asyncFunction(mayBeArrow: Bool) throws(SyntaxDiagnostic) -> Expression? {
+        guard !token.newlineBefore else { return nil }
+        switch token.kind {
+        case .keyword(.function): return try functionExpression()
+        case .identifier where mayBeArrow, .punctuator(.leftParen) where mayBeArrow:
+            assignmentStart = token.span.start
+            let function = try nested { (parser) throws(SyntaxDiagnostic) in try parser.primary() }
+            guard function.isArrow else { throw unexpectedAfterParameters() }
+            return function
+        default: return nil
+        }
     }
 
     /// Brackets around an expression, or the parameters of an arrow function.

@@ -23,6 +23,11 @@ extension Parser {
         case .punctuator(.leftBrace): return .block(try block())
         case .keyword(let keyword):
             if let kind = try keywordStatement(keyword) { return kind }
+        case .identifier("async"):
+            var ahead = lexer
+            guard let next = try? ahead.next(), next.kind == .keyword(.function), !next.newlineBefore else { break }
+            try advance()
+            return try functionDeclaration()
         case .identifier(let name):
             if let word = try shellWord(name) { return .word(word) }
         default: break

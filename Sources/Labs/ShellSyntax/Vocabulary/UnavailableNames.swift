@@ -25,7 +25,7 @@ package enum UnavailableNames {
 
     private static let globals: Reasons = [
         "Intl": "Format numbers and dates with toLocaleString or toFixed.",
-        "Promise setTimeout setInterval": "Commands are synchronous here: use sleep or wait.",
+        "setTimeout setInterval": "Commands are synchronous here: use sleep or wait.",
         "require process fs Buffer __dirname __filename": "This shell does not run on Node.js.",
         "isInteractive": "An input must have the same result when it is typed and when it is replayed.",
         "snippet edit buildInfo enableTelemetry": "It belongs to the mongosh program.",

@@ -147,6 +147,6 @@ let languageTables: [MemberTable] =
         numberNamespace,
         booleanNamespace, dateNamespace, isoDateNamespace, setNamespace, mapNamespace, regexpNamespace, mathNamespace,
         jsonNamespace,
-        ejsonNamespace, consoleTable, errorNamespace("Error"), errorNamespace("TypeError"),
+        ejsonNamespace, promiseNamespace, consoleTable, errorNamespace("Error"), errorNamespace("TypeError"),
         errorNamespace("RangeError"),
     ] + bsonConstructors
