@@ -158,6 +158,8 @@ package struct ShellResult: Sendable {
     package var pipeline: SentPipeline?
     /// Only `query` records it.
     package var trace: QueryTrace?
+    /// Nil unless `query` has exceeded its budget.
+    package var excess: BudgetExcess?
 
     package var text: String { outputs.map(\.text).joined(separator: "\n") }
 

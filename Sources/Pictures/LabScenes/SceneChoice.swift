@@ -11,6 +11,7 @@ enum SceneChoice {
     private static let maxSearchedBytes = 500
 
     static func scene(of session: Session, in sandbox: Sandbox) -> any Scene.Type {
+        if session.hasJustMeasuredQuery { return DocumentsScene.self }
         if session.step.scene == DocumentsScene.kind, sandbox.lastRace?.failure != nil { return RaceScene.self }
         if let named = session.step.scene.flatMap(SceneRegistry.scene) { return named }
         let scene = suggestedScene(for: session, in: sandbox)

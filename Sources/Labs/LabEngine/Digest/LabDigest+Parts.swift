@@ -101,6 +101,9 @@ extension LabDigest {
             digest.add("unordered", block.unordered)
             if !block.ignored.isEmpty { digest.add("ignore", block.ignored) }
             if !block.renamable.isEmpty { digest.add("anyname", block.renamable) }
+            for measure in CostMeasure.allCases {
+                if let limit = block.budget[measure] { digest.add("budget", measure.rawValue, String(limit)) }
+            }
             if block.keepsChange { digest.add("keep change") }
             digest.add(
                 "answer and variants",

@@ -30,10 +30,12 @@ package struct ExerciseResult: Sendable, Hashable {
     var ownChanges: [ChangeTable] = []
     /// What a check would find after a function's test.
     var verdicts: [Verdict]?
-    /// Nil unless the result or the change differs from the answer's.
+    /// Nil unless the result or the change differs from the answer's, or costs too much.
     var difference: ResultDifference?
     /// The index of the variant on which code fails that works on the lab's data.
     var failedVariant: Int?
+
+    package var isOverBudget: Bool { difference == .overBudget }
 
     package var tables: [ResultTable] {
         ([actual, expected] + changes.flatMap { [$0.actual, $0.expected] }).compactMap(\.self)

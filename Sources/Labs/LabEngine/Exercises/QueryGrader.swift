@@ -2,6 +2,7 @@ import BSON
 import LabFormat
 import LabSandbox
 import LabShell
+import Signatures
 import SimKernel
 
 /// Runs the code of an exercise, each time on a new copy of one state, and compares it with the first answer.
@@ -22,7 +23,8 @@ struct QueryGrader: Sendable {
         options = ComparisonOptions(
             order: block.sortedFields, unordered: block.unordered, ignored: block.ignored, renamable: block.renamable)
         var sandbox = state.sandbox
-        expected = QueryRun(result: state.authorsShell(for: exercise).query(exercise.answer, on: &sandbox))
+        expected = QueryRun(
+            result: state.authorsShell(for: exercise).query(exercise.answer, on: &sandbox, budget: block.budget))
         guard let trace = expected.result.trace, trace.mayHaveWritten else { return }
         let endsWithRead = trace.finalWrite == nil && expected.value != nil
         if endsWithRead, !lab.legacy.gradesAllWrites, !block.keepsChange { return }
@@ -45,7 +47,8 @@ struct QueryGrader: Sendable {
         -> QueryRun
     {
         let shell = isAuthors ? state.authorsShell(for: exercise) : state.shell
-        var result = shell.query(code, on: &sandbox, needsValue: comparesValue, rewrite: rewrite)
+        var result = shell.query(
+            code, on: &sandbox, needsValue: comparesValue, rewrite: rewrite, budget: exercise.block.budget)
         guard writes, result.error == nil else { return QueryRun(result: result) }
         // The shards may apply a commit after its reply.
         if result.trace?.hasTransaction == true { try? sandbox.wait(.milliseconds(100)) }
@@ -82,6 +85,15 @@ struct QueryGrader: Sendable {
             return false
         }
         return (!comparesValue || areEqual(run.value, other.value)) && changes.isEqual
+    }
+
+    /// The wrong answer that has the same outcome as a run. If that outcome is right, it exceeds the same limit.
+    func wrongAnswer(like run: QueryRun) -> ExercisePlan.Part? {
+        let isRight = matches(run)
+        return exercise.wrongs.first { wrong in
+            let other = self.run(wrong.code, isAuthors: true)
+            return matches(run, other) && (!isRight || run.excess?.measure == other.excess?.measure)
+        }
     }
 
     /// False if either has no value.

@@ -11,6 +11,7 @@ struct QueryRun: Sendable {
 
     var value: BSONValue? { result.value }
     var error: ShellError? { result.error }
+    var excess: BudgetExcess? { result.excess }
     var commands: [BSONDocument] { result.trace?.commands ?? [] }
 
     /// Whether the code ends with a write that succeeds even if it has nothing to do.

@@ -44,6 +44,14 @@ extension Session {
         return all.first { !records[current].solvedExercises.contains($0.number) }?.number ?? max(all.count, 1)
     }
 
+    /// Whether the last input was a run of an exercise with a budget.
+    package var hasJustMeasuredQuery: Bool {
+        guard exercises.lastRun?.input == journal.lines.count,
+            case .exercise(let number, _)? = journal.lines.last?.input
+        else { return false }
+        return step.exercises[number: number].map { !$0.block.budget.isEmpty } ?? false
+    }
+
     /// The session for the scene. Right after a query exercise, it has the copy on which that query ran.
     package var showingLastQuery: Session {
         guard let run = exercises.lastRun, run.input == journal.lines.count else { return self }
@@ -153,6 +161,9 @@ extension Session {
             let boundary =
                 code.contains("$gt") || code.contains("$lt") ? ", including values exactly at a boundary" : ""
             result.notes = ["Your code is also tested on other data. Compare its conditions with the task\(boundary)."]
+        } else if let excess = run.excess {
+            result.summary = "The result is right, but your code \(excess.phrase)."
+            result.difference = .overBudget
         } else {
             result.isCorrect = true
             result.summary = "Correct."
@@ -165,9 +176,8 @@ extension Session {
         }
         result.changes = changes.tables
         result.ownChanges = grader.tables(own: run.change)
+        if result.difference != nil { result.advice = grader.wrongAnswer(like: run)?.title }
         if difference != nil {
-            result.advice =
-                grader.exercise.wrongs.first { grader.matches(run, grader.run($0.code, isAuthors: true)) }?.title
             result.isUnfinished = !grader.writes && values?.differsInShape == true
             result.hint = QueryHints(code).silentMistake
         }

@@ -1,4 +1,8 @@
+import BSON
+import LabFormat
 import LabSandbox
+import LabShell
+import ShellSyntax
 
 extension Session {
     /// The journal's lines in this step, the latest first.
@@ -23,6 +27,18 @@ extension Session {
             if !step.commands.contains(where: CommandSpelling(text).matches) { return true }
         }
         return false
+    }
+
+    /// The verdict on a check that grades a function exercise whose test has not run; nil for any other.
+    func requestToRunCode(before check: CheckPlan) -> Verdict? {
+        guard let exercise = step.functionExercise, !check.holdsFromStart, state.shell.testResult == nil else {
+            return nil
+        }
+        // Other checks can also be met from the shell or by a driver.
+        let isUntouched = state.tries.start == nil && state.shell.calls.writes == stepStart.shell.calls.writes
+        guard check.script.readsTestResult || check.line > exercise.block.line && isUntouched else { return nil }
+        let advice = exercise.file == nil ? "Run your code first." : "Test your file first."
+        return Verdict(.check, check.title, .fails, points: 0, of: check.points, reasons: [Reason(message: advice)])
     }
 }
 

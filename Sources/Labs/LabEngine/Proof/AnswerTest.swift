@@ -134,7 +134,9 @@ struct AnswerTest {
             let rewrite: QueryTrace.Rewrite = { command in
                 NearMiss.all(of: command).first { $0.name == miss.name }?.value.document ?? command
             }
-            if ([grader] + variants).allSatisfy({ $0.matches($0.run(answer, isAuthors: true, rewrite: rewrite)) }) {
+            let run = grader.run(answer, isAuthors: true, rewrite: rewrite)
+            guard grader.matches(run), run.excess == nil else { continue }
+            if variants.allSatisfy({ $0.matches($0.run(answer, isAuthors: true, rewrite: rewrite)) }) {
                 report("The answer still passes \(miss.mistake).", name: miss.name)
             }
         }

@@ -60,17 +60,24 @@ extension StepProof {
                     result(.exercise, exercise.title, line: answer.line, failure: "The answer fails: \(error.text)")
                 ]
             }
-            return exercise.variants.compactMap { variant in
-                let failure: String?
-                do throws(ShellError) {
-                    failure = try grader.after(variant.code).expected.error.map {
-                        "The answer fails on this variant: \($0.text)"
-                    }
-                } catch {
-                    failure = "The variant fails: \(error.text)"
+            let answers = exercise.block.budget.isEmpty ? [] : exercise.answers
+            let costly = answers.compactMap { answer in
+                grader.run(answer.code, isAuthors: true).excess.map {
+                    result(.exercise, exercise.title, line: answer.line, failure: "This answer \($0.phrase).")
                 }
-                return failure.map { result(.exercise, exercise.title, line: variant.line, failure: $0) }
             }
+            return costly
+                + exercise.variants.compactMap { variant in
+                    let failure: String?
+                    do throws(ShellError) {
+                        failure = try grader.after(variant.code).expected.error.map {
+                            "The answer fails on this variant: \($0.text)"
+                        }
+                    } catch {
+                        failure = "The variant fails: \(error.text)"
+                    }
+                    return failure.map { result(.exercise, exercise.title, line: variant.line, failure: $0) }
+                }
         }
     }
 

@@ -85,6 +85,8 @@ extension Session {
             verdict.problem = problem(in: reasons.first?.message)
             return verdict
         }
+        let request = requestToRunCode(before: check)
+        if let request, check.script.readsTestResult { return request }
         let tracker = fillsExplanations && !check.shows.isEmpty ? RunTracker() : nil
         let outcome = evaluator.outcome(
             of: check, measures: true, explains: explains || check.isConstraint,
@@ -105,6 +107,7 @@ extension Session {
         verdict.problem = problem(in: outcome.firstReason?.message)
         verdict.adviceLine = outcome.firstReason?.adviceLine
         verdict.adviceValues = outcome.firstReason?.adviceValues ?? []
+        if let request, !holds { verdict.reasons = request.reasons }
         return verdict
     }
 

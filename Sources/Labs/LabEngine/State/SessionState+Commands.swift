@@ -20,6 +20,7 @@ extension SessionState {
         }
         shell.random.separate()
         let result = monitored(text, stepStart: stepStart, spectator: spectator)
+        if shell.testResult != checker.testResult { checker.testResult = shell.testResult }
         if result.error?.undoesInput != true { evaluateInvariants(stepStart: stepStart) }
         var effects: [Effect] = result.outputs.isEmpty ? [] : [.output(result.text, brief: result.brief)]
         if let error = result.error { effects.append(Self.effect(of: error, in: text)) }

@@ -64,6 +64,9 @@ extension SessionState {
         sandbox.lastMeasuredRequest = nil
         let collections = sandbox.cluster.collectionVersions
         try runSetupAndGivenCode(of: step, in: lab)
+        let test = step.functionExercise?.test.flatMap { try? Parser.parse($0).get() }
+        shell.recordResults(ofTest: test)
+        checker.recordResults(ofTest: test)
         sandbox.writeLog.removeAll()
         invariants = InvariantMonitor(step.checks.filter { $0.kind == .keep })
         historyBox.value.documents.noteSetup(from: collections, to: sandboxBox.value.cluster)

@@ -1,3 +1,4 @@
+import BSON
 package import LabSandbox
 package import LabShell
 import PlatformCore
@@ -89,6 +90,7 @@ package struct SessionState: Sendable {
         return changes(since: earlier) != nil || calls.possibleWrites != before.possibleWrites
             || (calls != before && hasWaited(since: earlier)) || shell.hasAssigned(since: earlier.shell)
             || !invariants.isUnchanged(since: earlier.invariants) || scenarioChanges != earlier.scenarioChanges
+            || shell.testResult != earlier.shell.testResult
     }
 
     var scenarioChanges: [ScenarioWatch.Change] { shell.scenario?.changes ?? [] }

@@ -1,3 +1,5 @@
+package import Signatures
+
 /// An `exercise` block with the blocks that belong to it: code that the learner writes in the editor.
 package struct ExerciseBlock: Sendable, Hashable {
     /// An answer, a wrong answer or a variant.
@@ -25,6 +27,8 @@ package struct ExerciseBlock: Sendable, Hashable {
     package let renamable: [String]
     /// The names of the near misses that may pass.
     package let equivalents: [String]
+    /// The most that a right answer may cost.
+    package let budget: [CostMeasure: Int]
     /// Whether the answer's change becomes part of the data of the exercises below.
     package let keepsChange: Bool
     /// Whether the query runs on the learner's sandbox instead of the lab's data.

@@ -60,7 +60,8 @@ enum BlockKind: String, CaseIterable, Sendable {
         switch self {
         case .check, .goal, .fill: ["points"]
         case .quiz: ["points", "case"]
-        case .exercise: ["points", "order", "unordered", "ignore", "anyname", "equivalent", "data", "test", "file"]
+        case .exercise:
+            ["points", "order", "unordered", "ignore", "anyname", "equivalent", "budget", "data", "test", "file"]
         case .file: ["run", "tested"]
         case .wrong: ["fails", "says", "case"]
         case .setup: ["file", "case"]

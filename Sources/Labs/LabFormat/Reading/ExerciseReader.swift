@@ -1,3 +1,6 @@
+import Signatures
+import Wording
+
 extension BlockReader {
     func exercise(_ fence: Fence, _ info: BlockInfo) -> ExerciseBlock {
         func attribute(_ key: String) -> InfoString.Word? { fence.info.attributes.first { $0.key.text == key }?.value }
@@ -28,8 +31,36 @@ extension BlockReader {
         return ExerciseBlock(
             title: info.title?.text ?? "", starter: starter, points: info.points ?? 0, declaredPoints: info.points,
             test: test, file: file, order: fields("order"), unordered: fields("unordered"), ignored: fields("ignore"),
-            renamable: fields("anyname"), equivalents: fields("equivalent"), keepsChange: info.flags.contains("keep"),
+            renamable: fields("anyname"), equivalents: fields("equivalent"),
+            budget: attribute("budget").map(budget) ?? [:],
+            keepsChange: info.flags.contains("keep"),
             usesSandbox: attribute("data")?.text == "sandbox", line: fence.firstLine)
+    }
+
+    /// Reads a list such as `documentsRead: 3, shards: 1`.
+    private func budget(_ list: InfoString.Word) -> [CostMeasure: Int] {
+        var budget: [CostMeasure: Int] = [:]
+        for entry in list.text.split(separator: ",", omittingEmptySubsequences: false) {
+            let parts = entry.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false).map(\.trimmed)
+            guard parts.count == 2, let limit = Int(parts[1]), limit >= 0 else {
+                findings.report(
+                    .value, at: list.offset, "Each limit of a budget needs a name and a whole number, 0 or more",
+                    "Write it like `budget=\"documentsRead: 3, shards: 1\"`")
+                break
+            }
+            guard let measure = CostMeasure(rawValue: parts[0]) else {
+                let names = CostMeasure.allCases.map(\.rawValue)
+                findings.report(
+                    .value, at: list.offset, "There is no budget for `\(parts[0])`",
+                    nearest(parts[0], in: names).map { "Did you mean `\($0)`?" }
+                        ?? "Use one of \(names.joined(separator: ", "))")
+                continue
+            }
+            if budget.updateValue(limit, forKey: measure) != nil {
+                findings.report(.value, at: list.offset, "The budget limits `\(parts[0])` twice", "Remove one limit")
+            }
+        }
+        return budget
     }
 
     /// Adds an answer, a wrong answer or a variant to the last exercise among the nodes.

@@ -1,15 +1,19 @@
 import BSON
 package import LabSandbox
+import ShardCluster
 import ShellSyntax
+package import Signatures
 
 extension Shell {
     package static let maxResultRows: Int = 100_000
 
     /// Runs code on a copy of this shell for its last value, which is not printed. A cursor is read to its end.
     ///
-    /// With `needsValue`, the result has either a value or an error.
+    /// With `needsValue`, the result has either a value or an error. With a budget, the run is measured, and becomes the
+    /// sandbox's `lastMeasuredRequest`.
     package func query(
-        _ source: String, on sandbox: inout Sandbox, needsValue: Bool = true, rewrite: QueryTrace.Rewrite? = nil
+        _ source: String, on sandbox: inout Sandbox, needsValue: Bool = true, rewrite: QueryTrace.Rewrite? = nil,
+        budget: [CostMeasure: Int] = [:]
     ) -> ShellResult {
         let program: Program
         do { program = try Parser.parse(source).get() } catch {
@@ -21,9 +25,11 @@ extension Shell {
         var shell = self
         var value: BSONValue?
         var pipeline: SentPipeline?
+        let meter = budget.isEmpty ? nil : RequestMeter()
         var result = shell.evaluate(on: &sandbox, start: nil, limits: .check) { (machine) throws(Interruption) in
             machine.onAggregate = { pipeline = $0 }
             machine.queryTrace = QueryTrace(rewrite: rewrite)
+            machine.requestMeter = meter
             _ = try machine.run(program.statements)
             if !needsValue, case .undefined = machine.completion { return .undefined }
             value = try machine.lastValue(at: last.span)
@@ -31,6 +37,12 @@ extension Shell {
         }
         result.value = value
         result.pipeline = pipeline
+        guard let meter else { return result }
+        result.excess = meter.excess(over: budget)
+        sandbox.lastMeasuredRequest = MeasuredRequest(
+            title: "Your code", costs: meter.costs, budget: budget,
+            problem: result.excess.map { "Your code \($0.phrase)." }, accesses: meter.accesses,
+            cluster: sandbox.cluster, original: sandbox.cluster)
         return result
     }
 }

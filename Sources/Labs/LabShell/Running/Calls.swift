@@ -109,6 +109,10 @@ extension Machine {
     {
         guard case .object(let reference) = function else { throw .error(.notAFunction(describe(function), at: span)) }
         switch state.heap[reference] {
+        case .function(let closure) where reference == state.client.test?.function:
+            return try recordingTestResult { (machine) throws(Interruption) in
+                try machine.call(closure, named: function, arguments, this: this, at: span)
+            }
         case .function(let closure): return try call(closure, named: function, arguments, this: this, at: span)
         case .method(let method, let receiver):
             // A learner can pass a method to one of the lab's functions, or give it the name of one.

@@ -23,6 +23,8 @@ struct ClientState: Sendable {
     var docker = DockerState()
     /// Nil unless the lab fixes its scenario.
     var scenario: ScenarioWatch?
+    /// Nil unless the step has an exercise with `test=`.
+    var test: ExerciseTest?
 
     /// The state from before a copy of the cluster was used. Variables may still refer to sessions that were started on the
     /// copy, so these stay in the list as ended.

@@ -30,7 +30,7 @@ extension Machine {
     /// What the prompt shows for an input's value; nil if it shows nothing.
     mutating func resultText(_ value: Value) throws(Interruption) -> String? {
         guard case .object(let reference) = value else { return Inspector.result(value, in: &self) }
-        if let caption = captions[reference] { return caption }
+        if let caption = captions[reference] { return caption.isEmpty ? nil : caption }
         switch state.heap[reference] {
         case .cursor(let cursor):
             if let caption = cursor.changeStreamCaption { return caption }

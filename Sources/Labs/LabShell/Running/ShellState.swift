@@ -26,7 +26,7 @@ struct ShellState: Sendable {
 
     var roots: [Reference] {
         [globals] + (client.iterated.map { [$0] } ?? []) + builtins.values + labFunctions.values
-            + client.listeners.roots
+            + client.listeners.roots + [client.test?.function].compactMap(\.self)
     }
 
     /// Frees objects that no variable can reach.

@@ -26,6 +26,7 @@ extension Machine {
             return inner.bindings[position].value
         }
         if let value = try builtin(name) { return value }
+        if let result = testResult(named: name) { return result }
         if name == "process", let value = try processObject() { return value }
         throw .error(undeclared(name, at: span))
     }
@@ -36,7 +37,8 @@ extension Machine {
         guard state.client.scenario != nil else { return nil }
         // A shown line calls the learner's version of a function, as if they had typed it.
         if let function = state.labFunctions[name], functionScope != state.globals { return .object(function) }
-        return state.labNames.contains(name) || !Tables.isBuiltin(name) ? nil : try builtin(name)
+        guard !state.labNames.contains(name) else { return nil }
+        return Tables.isBuiltin(name) ? try builtin(name) : testResult(named: name)
     }
 
     mutating func noteDeclaration(of name: String, _ value: Value, in holder: Reference) {

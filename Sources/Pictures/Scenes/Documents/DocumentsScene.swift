@@ -1,6 +1,7 @@
 import BSON
 package import LabSandbox
 import ShardCluster
+import Signatures
 import Wording
 
 /// Every collection's documents on their shards, and those that the last `measureRequest` has used.

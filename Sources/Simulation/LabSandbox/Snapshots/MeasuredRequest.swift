@@ -1,10 +1,9 @@
 package import ShardCluster
+package import Signatures
 
 /// A request that the shell's `measureRequest` has run on a copy of the cluster.
 package final class MeasuredRequest: Sendable {
-    package enum Measure: String, Sendable, CaseIterable {
-        case commands, shards, documentsRead, bytesRead, documentsWritten, bytesWritten
-    }
+    package typealias Measure = CostMeasure
 
     package let title: String
     package let costs: [Measure: Int]

@@ -70,6 +70,81 @@ import Testing
         return try #require(effects.last?.exerciseResult, "\(effects)")
     }
 
+    @Test(
+        "A right result passes only within the budget",
+        arguments: [
+            ("db.orders.find({ _id: 2 })", "Correct.", nil),
+            (
+                "db.orders.find({ paid: false })", "The result is right, but your code reads 3 documents (budget: 1).",
+                "Use the index."
+            ),
+            (
+                "db.orders.findOne({ _id: 2 }); db.orders.find({ _id: 2 })",
+                "The result is right, but your code sends 2 commands (budget: 1).", nil
+            ),
+            ("db.orders.find()", "2 extra documents.", nil),
+        ] as [(String, String, String?)])
+    func budget(code: String, summary: String, advice: String?) throws {
+        let wrong = "```exercise wrong \"Use the index.\"\ndb.orders.find().toArray().slice(1, 2)\n```\n"
+        let budget = #"budget="documentsRead: 1, commands: 1""#
+        var session = try session(Self.query("db.orders.findOne({ _id: 2 })", attributes: budget) + wrong)
+        let result = try run(code, in: &session)
+        #expect(result.summary == summary)
+        #expect(result.advice == advice)
+        #expect(session.hasJustMeasuredQuery)
+    }
+
+    static let testedFunction = """
+        ```shell given
+        function testTwice(f) { return { four: f(2), summary: "Tested." } }
+        ```
+
+        ```exercise test="testTwice(twice)" "Double a number"
+        const twice = x => x
+        ```
+
+        ```check "Doubles"
+        testResult.four == 4   // It returns {{= testResult.four}}.
+        ```
+
+        ```shell solution
+        const twice = x => 2 * x
+        testTwice(twice)
+        ```
+
+        """
+
+    @Test(
+        "Checks read what the lab's test has returned, and nothing that the learner makes up",
+        arguments: [
+            ([], "Run your code first."),
+            ([.exercise(1, "const twice = x => x + 1")], "It returns 3."),
+            ([.exercise(1, "const twice = x => x + x")], nil),
+            (
+                [
+                    .exercise(
+                        1, "async function twice(x) { return (await Promise.all([x].map(async y => 2 * await y)))[0] }")
+                ], nil
+            ),
+            (
+                [
+                    .command(
+                        "testTwice(async (x) => { for await (const y of [x]) return { async f() { return 2 * y } }.f() })"
+                    )
+                ], nil
+            ),
+            ([.command("testTwice(x => 4)"), .undo(1)], "Run your code first."),
+            ([.command("testTwice(x => 4)"), .command("testTwice(null)")], "Run your code first."),
+            ([.command("var testResult = { four: 4 }")], "Run your code first."),
+            ([.exercise(1, "const twice = 0; function testTwice() { return { four: 4 } }")], "Run your code first."),
+        ] as [([Input], String?)])
+    func testResult(inputs: [Input], advice: String?) throws {
+        var session = try session(Self.testedFunction)
+        for input in inputs { session.type(input) }
+        #expect(session.verdictsOfCheck().first?.reasons.first?.message == advice)
+        #expect(session.hasPassed(step: 1) == (advice == nil))
+    }
+
     @Test("Runs are free, a solved exercise stays solved, and a replay gives the same points")
     func solving() throws {
         var session = try session()

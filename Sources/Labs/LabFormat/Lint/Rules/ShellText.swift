@@ -27,6 +27,9 @@ private struct ShellReader {
         self.linted = linted
         samples = Dictionary(linted.lab.variables.map { ($0.name, $0.value(at: 0) ?? $0.name) }) { first, _ in first }
         prepared = Set(samples.keys).union(linted.lab.unreadVariables)
+        if linted.lab.steps.flatMap(\.exercises).contains(where: { $0.test != nil }) {
+            prepared.insert(Program.testResultName)
+        }
         declared = prepared
     }
 

@@ -2,7 +2,7 @@ import BSON
 import LabSandbox
 import ShardCluster
 import ShellSyntax
-import Signatures
+package import Signatures
 import SimKernel
 import Wording
 
@@ -19,13 +19,29 @@ final class RequestMeter {
     let accesses: AccessLog = AccessLog()
     var commands: Int = 0
 
-    fileprivate var costs: [MeasuredRequest.Measure: Int] {
+    var costs: [MeasuredRequest.Measure: Int] {
         [
             .commands: commands, .shards: accesses.shards.count,
             .documentsRead: accesses.read.count, .bytesRead: accesses.read.values.reduce(0, +),
             .documentsWritten: accesses.written.count, .bytesWritten: accesses.written.values.reduce(0, +),
         ]
     }
+
+    /// The first count that is over its limit.
+    func excess(over budget: [CostMeasure: Int]) -> BudgetExcess? {
+        let costs = costs
+        for measure in CostMeasure.allCases {
+            guard let limit = budget[measure], let amount = costs[measure], amount > limit else { continue }
+            return BudgetExcess(measure: measure, phrase: "\(measure.phrase(amount)) (budget: \(limit))")
+        }
+        return nil
+    }
+}
+
+package struct BudgetExcess: Sendable {
+    package let measure: CostMeasure
+    /// Such as "reads 200 documents (budget: 3)".
+    package let phrase: String
 }
 
 private struct RequestOptions {
@@ -73,11 +89,9 @@ extension Machine {
             throw measuringError("a request may read and write at most \(limit) documents each", call)
         }
         let (costs, budget) = (meter.costs, options.budget)
-        let exceeded = MeasuredRequest.Measure.allCases.first { costs[$0, default: 0] > budget[$0, default: .max] }
-        var problem = exceeded.map {
-            "\(options.title) \($0.phrase(costs[$0, default: 0])) (budget: \(budget[$0, default: 0]))."
-        }
-        var failed = exceeded?.rawValue
+        let excess = meter.excess(over: budget)
+        var problem = excess.map { "\(options.title) \($0.phrase)." }
+        var failed = excess?.measure.rawValue
         if let expected = options.expected, let difference = try difference(result, expected, at: call.span) {
             problem = "\(options.title) returns a wrong result: \(difference).".abridged(maxBytes: RaceRun.maxTextBytes)
             failed = "returns"

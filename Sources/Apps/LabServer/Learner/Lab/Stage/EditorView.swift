@@ -93,7 +93,10 @@ struct EditorView {
     }
 
     private func verdict(_ result: ExerciseResult?) -> Markup {
-        if let result { return result.advice.map(page.prose.inline) ?? .text(result.summary) }
+        if let result {
+            guard let advice = result.advice.map(page.prose.inline) else { return .text(result.summary) }
+            return result.isOverBudget ? "\(result.summary) \(advice)" : advice
+        }
         if case .exercise(number, _)? = session.journal.lines.last?.input,
             case .refused(let refusal)? = page.live.shown.exchanges.last?.effects.last
         {
