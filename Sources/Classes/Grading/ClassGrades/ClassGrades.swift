@@ -31,6 +31,8 @@ package struct ClassGrades: Sendable {
     package let attempts: [MemberAttempt]
     /// How many attempts and accepted uploads did not replay when the class was verified, whether or not they are the best ones.
     package let differingAttempts: Int
+    /// When the grades were computed.
+    let now: Int64
 
     /// Whether staff have graded written answers whose points the learners cannot see yet.
     package func hasUnreleasedPoints(in lab: String) -> Bool {
@@ -57,6 +59,7 @@ package struct ClassGrades: Sendable {
         let grades: [PersonID: [String: LabGrade]] = try grader.grades(for: work, in: schedule, now: now)
         (self.schedule, uploads, differingAttempts) = (schedule, work.uploads, work.differingCount(in: schedule))
         attempts = work.attempts
+        self.now = now
         rows = try grader.classes.members(of: schedule.labClass.id, people: work.people).filter { $0.role == .learner }
             .map { Row(member: $0, grades: grades[$0.person.id]?.filter { schedule.isGraded($0.key) } ?? [:]) }
         var (ids, worked): (Set<String>, Set<String>) = (schedule.chosenLabs, [])

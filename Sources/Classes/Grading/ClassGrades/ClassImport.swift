@@ -18,7 +18,7 @@ package struct ClassImport: Sendable {
         package let permission: ReplacedGrade?
     }
 
-    /// It only has the learners and labs with work, so that the import touches nothing else.
+    /// It only has the learners and labs with work or missed work, so that the import touches nothing else.
     package let plan: ImportPlan
     package let learners: [Learner]
     package let conflicts: [Conflict]
@@ -34,7 +34,8 @@ package struct ClassImport: Sendable {
         throws(StoreError)
     {
         let exported = try classes.exportedGrades(in: classID)
-        var gradebook = grades.gradebook.replacingRoster(stored, with: roster, exported: Set(exported.map(\.person)))
+        var gradebook = grades.gradebookWithMissedLabs.replacingRoster(
+            stored, with: roster, exported: Set(exported.map(\.person)))
         let matches = RosterMatching(roster, people: gradebook.rows.map(\.person)).matches
         let people = grades.rows.map(\.member).labelledPeople
         learners = matches.indices.map {
@@ -43,8 +44,8 @@ package struct ClassImport: Sendable {
                 hasWork: !gradebook.rows[$0].scores.isEmpty)
         }
         for index in matches.indices { gradebook.rows[index].rosterKey = matches[index].entry?.key ?? Roster.nobody }
-        gradebook.rows.removeAll { $0.scores.isEmpty }
-        gradebook.labs = zip(gradebook.labs, grades.labs).filter { $1.hasWork }.map(\.0)
+        gradebook.prepareImport(matches: matches)
+        gradebook.rows.removeAll(where: \.isEmpty)
 
         choices = try classes.columnChoices(of: classID)
         var chosen = ImportChoices()

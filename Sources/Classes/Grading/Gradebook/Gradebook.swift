@@ -35,6 +35,10 @@ package struct Gradebook: Sendable {
         package var uploader: Uploader?
         /// By lab; none for a lab without work.
         package var scores: [String: Score]
+        /// The labs without work that an import gives 0 points; see `ClassGrades.missedLabs`.
+        var missed: Set<String> = []
+
+        var isEmpty: Bool { scores.isEmpty && missed.isEmpty }
 
         var person: RosterMatching.Person {
             .init(name: name, rosterKey: rosterKey, uploader: uploader, identifier: identifier)
@@ -91,6 +95,22 @@ package struct Gradebook: Sendable {
         let idle = rows.filter(\.scores.isEmpty).map(\.name)
         let absent = roster.map { RosterMatching($0, people: rows.map(\.person)).absent } ?? []
         return (idle + absent.map(\.displayName)).sorted { $0.lowercased() < $1.lowercased() }
+    }
+
+    /// Keeps only the labs in which an import has something to write, so that it touches no other assignment.
+    ///
+    /// Work is not missed if the learner is not on the roster, or if it may be in an account that is not matched yet.
+    ///
+    /// - Parameter matches: One for each row.
+    mutating func prepareImport(matches: [RosterMatch]) {
+        var contested: [Roster.Entry: Set<String>] = [:]
+        for (row, match) in zip(rows, matches) {
+            for entry in match.candidates { contested[entry, default: []].formUnion(row.scores.keys) }
+        }
+        for (index, match) in matches.enumerated() {
+            rows[index].missed = match.entry.map { rows[index].missed.subtracting(contested[$0] ?? []) } ?? []
+        }
+        labs.removeAll { lab in !rows.contains { $0.scores[lab.id] != nil || $0.missed.contains(lab.id) } }
     }
 
     private func table(_ columns: [Column], hasMaxima: Bool) -> GradebookTable {

@@ -5,11 +5,14 @@ extension ClassGrades {
     /// By person and lab.
     func scores(now: Int64) -> [PersonID: [String: GradeToSend]] {
         var scores: [PersonID: [String: GradeToSend]] = [:]
-        for row in rows {
+        for (row, missed) in zip(rows, missedLabs) {
             let person = row.member.person.id
             for (lab, grade) in row.grades {
                 scores[person, default: [:]][lab] = grade.score(
                     now: now, platformDue: schedule.platformDue(of: lab, for: person))
+            }
+            for lab in labs where missed.contains(lab.id) {
+                scores[person, default: [:]][lab.id] = GradeToSend(points: 0, maxPoints: lab.maxPoints, reached: nil)
             }
         }
         return scores
@@ -17,9 +20,10 @@ extension ClassGrades {
 
     /// The first time at which a grade may change without an input.
     func nextChange(after now: Int64) -> Int64? {
-        let cutoffs: [Int64] = rows.flatMap(\.grades.values).flatMap { [$0.cutoffs.due, $0.cutoffs.closes] }.compactMap(
-            \.self)
-        return cutoffs.filter { $0 >= now }.min().map { $0 + 1 }
+        let cutoffs = rows.flatMap { row in
+            labs.map { row.grades[$0.id]?.cutoffs ?? schedule.cutoffs(of: $0.id, for: row.member.person.id) }
+        }
+        return cutoffs.flatMap { [$0.due, $0.closes] }.compactMap(\.self).filter { $0 >= now }.min().map { $0 + 1 }
     }
 }
 

@@ -10,6 +10,7 @@ struct GradeCell {
     let person: PersonID
     let lab: ClassGrades.Column
     let hasExtension: Bool
+    let isMissed: Bool
     let address: ClassAddress
 
     var markup: Markup {
@@ -33,6 +34,7 @@ struct GradeCell {
 
     private var notes: [Markup] {
         var notes: [Markup] = hasExtension ? ["<span>extension</span>"] : []
+        if isMissed { notes.append("<span>missed</span>") }
         guard let grade else { return notes }
         if case .differs = grade.work?.state {
             notes.insert("<a class=\"error\" href=\"\(url: address.path("verify"))\">replay differs</a>", at: 0)

@@ -66,8 +66,9 @@ struct GradebookPage {
         let labs = columns
         let gradebook = grades.gradebook
         let people = grades.rows.map(\.member).labelledPeople
+        let missed = grades.missedLabs
         let rows: [Markup] = grades.rows.indices.map { index in
-            let cells = cells(of: grades.rows[index], for: people[index], in: labs)
+            let cells = cells(of: grades.rows[index], for: people[index], in: labs, missed: missed[index])
             return "<tr>\(cells)\(total(of: gradebook.rows[index], in: gradebook))</tr>"
         }
         let hasVerified = grades.rows.contains { $0.grades.values.contains { $0.work?.state == .verified } }
@@ -95,11 +96,14 @@ struct GradebookPage {
         return "<th scope=\"col\">\(lab.title)<small>\(Points.counted(lab.maxPoints))</small>\(due)</th>"
     }
 
-    private func cells(of row: ClassGrades.Row, for person: Person, in labs: [ClassGrades.Column]) -> Markup {
+    private func cells(of row: ClassGrades.Row, for person: Person, in labs: [ClassGrades.Column], missed: Set<String>)
+        -> Markup
+    {
         let cells: [Markup] = labs.map { lab in
             let hasExtension = grades.schedule.deadline(of: lab.id, for: person.id) ?? .min > lab.deadline ?? .max
             return GradeCell(
-                grade: row.grades[lab.id], person: person.id, lab: lab, hasExtension: hasExtension, address: address
+                grade: row.grades[lab.id], person: person.id, lab: lab, hasExtension: hasExtension,
+                isMissed: missed.contains(lab.id), address: address
             ).markup
         }
         let name: Markup =

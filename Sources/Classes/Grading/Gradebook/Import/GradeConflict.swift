@@ -37,8 +37,8 @@ package struct GradeConflict: Sendable, Hashable {
         _ entry: Roster.Entry, row: String, lab: String, old: String, new: (points: Double?, text: String)?,
         choices: ImportChoices
     ) {
-        let own = choices.ownGrades[row]?[lab] ?? []
-        guard let kind = Self.kind(of: old, new: new, own: own) else { return nil }
+        let isOwn = choices.isOwn(old, row: row, lab: lab)
+        guard let kind = Self.kind(of: old, new: new, isOwn: isOwn) else { return nil }
         (id, self.entry, self.lab, self.old, self.new) = ("\(lab) \(entry.key)", entry, lab, old, new?.text)
         (self.row, self.kind) = (row, kind)
         let isChosen =
@@ -46,14 +46,15 @@ package struct GradeConflict: Sendable, Hashable {
         isOverwritten = kind == .formula || kind == .ours || isChosen && kind != .excused
     }
 
-    private static func kind(of old: String, new: (points: Double?, text: String)?, own: [String]) -> Kind? {
+    static func isSame(_ old: String, as text: String) -> Bool {
+        Points.value(old).map { $0 == Points.value(text) } ?? (old.uppercased() == text)
+    }
+
+    private static func kind(of old: String, new: (points: Double?, text: String)?, isOwn: Bool) -> Kind? {
         let oldPoints: Double? = Points.value(old)
         if oldPoints == nil, CSVText.isFormula(old) { return .formula }
-        let isSame = { (text: String) -> Bool in
-            oldPoints.map { $0 == Points.value(text) } ?? (old.uppercased() == text)
-        }
-        guard let new, !isSame(new.text) else { return nil }
-        if own.contains(where: isSame) { return .ours }
+        guard let new, !isSame(old, as: new.text) else { return nil }
+        if isOwn { return .ours }
         guard let oldPoints else { return old.uppercased() == Gradebook.Score.excusedText ? .excused : .notANumber }
         return oldPoints > new.points ?? -.infinity ? .higher : .lower
     }

@@ -30,5 +30,10 @@ package struct ImportChoices: Sendable {
 
     package init() {}
 
+    /// Whether ShardLab has written this grade of the roster.
+    func isOwn(_ grade: String, row: String, lab: String) -> Bool {
+        ownGrades[row]?[lab]?.contains { GradeConflict.isSame(grade, as: $0) } ?? false
+    }
+
     func maximum(of lab: String) -> Double? { maxPoints[lab] ?? defaultMaxPoints }
 }

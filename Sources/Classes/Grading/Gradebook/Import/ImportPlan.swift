@@ -30,7 +30,7 @@ package struct ImportPlan: Sendable {
     package private(set) var conflicts: [GradeConflict] = []
     /// The cells that get a grade from a class.
     package private(set) var written: [ExportedGrade] = []
-    /// The entries that have work, in roster order. Each gets a row in the import.
+    /// The entries that have work or have missed some, in roster order. Each gets a row in the import.
     private let graded: [Combined]
     /// By lab, a cell for each of `graded`.
     private var cells: [String: [String]] = [:]
@@ -42,7 +42,7 @@ package struct ImportPlan: Sendable {
         people = zip(gradebook.rows, matching.matches).map { Person(row: $0, match: $1) }
         absent = matching.absent
         var rows: [Roster.Entry: [Gradebook.Row]] = [:]
-        for person in people where !person.row.scores.isEmpty {
+        for person in people where !person.row.isEmpty {
             if let entry = person.match.entry { rows[entry, default: []].append(person.row) }
         }
         graded = roster.entries.compactMap { entry in
@@ -66,7 +66,8 @@ package struct ImportPlan: Sendable {
         return columns
     }
 
-    /// An empty cell would delete a grade, so without work the exported one is copied.
+    /// An empty cell would delete a grade, so without work the exported one is copied. Missed work replaces only a
+    /// grade that ShardLab has written.
     private mutating func fill(_ column: ImportColumn, _ choices: ImportChoices) {
         let (lab, existing, decimalComma) = (column.lab.id, column.existing, roster.grades.usesDecimalComma)
         var texts: [String] = []
@@ -79,6 +80,8 @@ package struct ImportPlan: Sendable {
             // Moodle cannot import an excuse.
             if row.scores[lab] == .excused, roster.platform == .canvas { new = (nil, Gradebook.Score.excusedText) }
             let old = existing.flatMap(person.entry.grade)
+            let isMissed = new == nil && person.rows.allSatisfy { $0.missed.contains(lab) }
+            if isMissed, old.map({ choices.isOwn($0, row: row.id, lab: lab) }) ?? true { new = (0, "0") }
             var isOurs = true
             var isKept = false
             if let old,
