@@ -20,9 +20,7 @@ package struct ClassCopy: Sendable {
         let missing = schedule.uploadedLabs.subtracting((own + packs).flatMap { $0.report?.labs ?? [] })
         var newCodes: [JoinCode: JoinCode] = [:]
         for (lab, var rules) in schedule.assignments where !missing.contains(lab) {
-            for date in [\Assignment.opens, \.due, \.closes] {
-                rules[keyPath: date] = rules[keyPath: date].map { dates.adding(days: days, to: $0) }
-            }
+            rules.moveDates(days: days, in: dates, now: .min)
             rules.platformDue = nil
             if rules.isGraded, rules.solutions == .open { rules.solutions = rules.isExam ? .withheld : .afterClose }
             if rules.isExam { rules.withholdsWrittenPoints = true }
@@ -41,7 +39,9 @@ package struct ClassCopy: Sendable {
         for (lab, var rules) in assignments {
             rules.platformDue = schedule.assignments[lab]?.platformDue
             rules.followsPlatform = schedule.labClass.adoptsDates && (rules.followsPlatform || rules.due == nil)
-            if rules.followsPlatform { rules.due = rules.platformDue ?? rules.due }
+            if rules.followsPlatform, let due = rules.platformDue {
+                rules.moveDue(to: due, in: ClassDate(timeZone: source.timeZone), now: .min)
+            }
             schedule.assignments[lab] = rules
         }
     }

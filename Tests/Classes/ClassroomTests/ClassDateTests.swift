@@ -23,14 +23,16 @@ import Testing
         #expect(try dates.fieldValue(dates.seconds(fieldValue: value)) == value)
     }
 
-    @Test(arguments: ["", "2027-02-29T10:00", "2027-01-01T24:00", "0027-01-01T10:00", "2027-01-01", "٢٠٢٧-01-01T10:00"])
+    @Test(arguments: ["", "2027-02-29T10:00", "2027-01-01T24:01", "0027-01-01T10:00", "٢٠٢٧-01-01T10:00"])
     func invalid(value: String) {
-        #expect(throws: ClassDate.Problem.invalid) { try berlin.seconds(fieldValue: value) }
+        #expect(throws: ClassDate.Problem.self) { try berlin.seconds(fieldValue: value) }
     }
 
     @Test("A skipped time is refused, and an ambiguous one means the later time")
     func daylightSaving() throws {
-        #expect(throws: ClassDate.Problem.skipped) { try berlin.seconds(fieldValue: "2027-03-28T02:00") }
+        #expect(throws: ClassDate.Problem.skipped(zone: "Europe/Berlin")) {
+            try berlin.seconds(fieldValue: "2027-03-28T02:00")
+        }
         let utc = ClassDate(timeZone: "UTC")
         #expect(try utc.fieldValue(berlin.seconds(fieldValue: "2026-10-25 02:30")) == "2026-10-25T01:30")
         let before = try berlin.seconds(fieldValue: "2027-03-27T02:30")

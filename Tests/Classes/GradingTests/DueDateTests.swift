@@ -28,6 +28,11 @@ struct DueDateTests {
         #expect(try minutes("2026-09-05 24:00 America/Santiago") == minutes("2026-09-06 00:00 -04:00"))
     }
 
+    @Test("A time that occurs twice is the later one, as in a class")
+    func repeatedHour() throws {
+        #expect(try minutes("2026-10-25 02:30 Europe/Berlin") == minutes("2026-10-25 02:30 +01:00"))
+    }
+
     @Test("Reads TZ as the C library does")
     func zoneVariable() throws {
         let minutesEast: [String: Int64] = [
@@ -49,7 +54,7 @@ struct DueDateTests {
             "01/10/2026": "is not a date that starts with the year", "2026-02-30": "is not a valid date",
             "2026-10-01 13:00 PM": "has an invalid time", "2026-10-01 18.00": "has an invalid time",
             "2026-10-01 18:60": "has an invalid time", "2026-10-01 18:00 Mars/Olympus": "has an unknown time zone",
-            "2026-03-29 02:30": "does not exist in Europe/Berlin",
+            "2025-01-15 18:00 CEST": "has an unknown time zone", "2026-03-29 02:30": "does not exist in Europe/Berlin",
         ]
         for (text, cause) in causes { #expect(failure { try minutes(text) }.contains(cause), "\(text)") }
     }

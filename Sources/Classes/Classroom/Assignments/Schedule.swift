@@ -17,6 +17,9 @@ package struct Schedule: Sendable, Hashable {
     package var examTimes: [PersonID: [String: ExamTime]] = [:]
     /// The due dates that a platform has sent for single learners, by person and lab.
     package var platformDues: [PersonID: [String: Int64]] = [:]
+    /// By person, the labs in which their own due date is from before 0.14.0. It leaves the closing date as it is, because
+    /// a later one would change grades.
+    private var fixedClosings: [PersonID: Set<String>] = [:]
     /// By person and lab.
     package private(set) var overrides: [PersonID: [String: GradeOverride]] = [:]
     /// Nil if the class has never had a pack.
@@ -30,6 +33,7 @@ package struct Schedule: Sendable, Hashable {
     /// Puzzles are open to everybody, but even a class with all labs only has those that it assigns.
     private let puzzles: Set<String>
 
+    var dates: ClassDate { ClassDate(timeZone: labClass.timeZone) }
     package var hasAllLabs: Bool { labClass.hasAllLabs }
     /// The labs that have an entry in `assignments`.
     package var labs: Set<String> { Set(assignments.keys) }
@@ -84,22 +88,31 @@ package struct Schedule: Sendable, Hashable {
         let time: ExamTime? = rules.isExam ? person.flatMap { examTimes[$0]?[lab] } : nil
         let extra = Int64((rules.minutes ?? 0) * 60 * allowance.extraPercent / 100 + (time?.extraMinutes ?? 0) * 60)
         let limit: Int64? = rules.minutes.map { Int64($0) * 60 + extra }
-        var own: Int64? = rules.followsPlatform ? person.flatMap { platformDues[$0]?[lab] } : nil
-        // A platform cannot exempt anybody from a closing date, or from the end of an exam.
-        if own == Self.noDueDate { own = rules.isExam ? nil : rules.closes ?? own }
-        guard var due = own ?? rules.due, due != Self.noDueDate else {
+        guard var due = person.flatMap({ ownPlatformDue(of: lab, for: $0) }) ?? rules.due, due != Self.noDueDate else {
             return Cutoffs(due: nil, closes: nil, timeLimit: limit, earliestEnd: time?.ends)
         }
         // An exam's clock stops when points stop counting.
         var closes: Int64 = rules.isExam && rules.latePercent == 0 ? due : rules.closes ?? due
+        // Reading the time zone is slow, and most people have the dates of the class.
+        lazy var dates = self.dates
         if allowance.extraDays > 0 {
-            let dates = ClassDate(timeZone: labClass.timeZone)
             due = dates.adding(days: allowance.extraDays, to: due)
             closes = dates.adding(days: allowance.extraDays, to: closes)
         }
         due = max(due, person.flatMap { extensions[$0]?[lab] } ?? due)
+        if let person, due != rules.due, movesClosing(of: lab, for: person) {
+            var moved = rules
+            moved.moveDue(to: due, in: dates, now: .max)
+            closes = moved.closes ?? due
+        }
         due = max(due + extra, time?.ends ?? due)
         return Cutoffs(due: due, closes: max(due, closes + extra), timeLimit: limit, earliestEnd: time?.ends)
+    }
+
+    private func movesClosing(of lab: String, for person: PersonID) -> Bool {
+        guard let rules = assignments[lab], rules.closes != nil, !rules.isExam else { return false }
+        let isExempt = rules.followsPlatform && platformDues[person]?[lab] == Self.noDueDate
+        return !isExempt && !fixedClosings[person, default: []].contains(lab)
     }
 
     package func deadline(of lab: String, for person: PersonID) -> Int64? { cutoffs(of: lab, for: person).due }
@@ -108,8 +121,11 @@ package struct Schedule: Sendable, Hashable {
     /// exempted somebody from it.
     package func lastClose(of lab: String) -> Int64? {
         guard let rules = assignments[lab] else { return nil }
-        let latestExtension: PersonID? = extensions.max { $0.value[lab] ?? .min < $1.value[lab] ?? .min }?.key
-        var people: [PersonID?] = [nil, latestExtension]
+        let extended = extensions.filter { $0.value[lab] != nil }.keys
+        let latestByKind = Dictionary(grouping: extended) { movesClosing(of: lab, for: $0) }.values.map { people in
+            people.max { extensions[$0]?[lab] ?? .min < extensions[$1]?[lab] ?? .min }
+        }
+        var people: [PersonID?] = [nil] + latestByKind
         people += allowances.keys.map(Optional.some)
         people += examTimes.filter { $0.value[lab] != nil }.keys.map(Optional.some)
         people += platformDues.filter { $0.value[lab] != nil }.keys.map(Optional.some)
@@ -159,38 +175,14 @@ package struct Schedule: Sendable, Hashable {
         }
         extensions = try byPersonAndLab("extension") { try $0.decode(Int64.self, forColumn: "due") }
         platformDues = try byPersonAndLab("platform_due") { try $0.decode(Int64.self, forColumn: "due") }
+        for row in try rows(of: "extension") + rows(of: "platform_due")
+        where try !row.decode(Bool.self, forColumn: "moves_closing") {
+            let person: PersonID = try row.decode(forColumn: "person")
+            fixedClosings[person, default: []].insert(try row.decode(forColumn: "lab"))
+        }
         examTimes = try byPersonAndLab("exam_time") {
             ExamTime(extraMinutes: try $0.decode(forColumn: "extra_minutes"), ends: try $0.decode(forColumn: "ends"))
         }
         overrides = try byPersonAndLab("grade_override", GradeOverride.init)
-    }
-}
-
-/// Due dates from a learning platform. Nil means that the platform has none.
-extension Schedule {
-    /// In `platformDues`, it marks a learner who has no due date although the class has one.
-    static let noDueDate = Int64.max
-
-    /// When the platform considers a person's work late. If it has reported no date, the class's is assumed.
-    package func platformDue(of lab: String, for person: PersonID) -> Int64? {
-        platformDues[person]?[lab] ?? assignments[lab].flatMap { $0.platformDue ?? $0.due }
-    }
-
-    /// Sets the class's due date, as reported by a column of the platform's gradebook.
-    package mutating func setPlatformDue(_ due: Int64?, of lab: String) {
-        guard var rules = assignments[lab], rules.platformDue != due else { return }
-        rules.platformDue = due
-        if rules.followsPlatform { rules.due = due }
-        assignments[lab] = rules
-        for (person, own) in platformDues where own[lab] == due ?? Self.noDueDate { platformDues[person]?[lab] = nil }
-    }
-
-    /// Sets a learner's due date from a launch. A date equal to the class's is not stored, so that the learner follows
-    /// later changes to the class's date.
-    package mutating func setPlatformDue(_ due: Int64?, of lab: String, for person: PersonID) {
-        guard let rules = assignments[lab], case let own = due == rules.platformDue ? nil : due ?? Self.noDueDate,
-            own != platformDues[person]?[lab]
-        else { return }
-        platformDues[person, default: [:]][lab] = own
     }
 }

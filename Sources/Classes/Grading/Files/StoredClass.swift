@@ -100,7 +100,8 @@ struct StoredClass: WorkSource {
         for lab in Set(items.map(\.lab)).union(schedule.labs) {
             guard var assignment = schedule.assignment(of: lab) else { continue }
             if let due = deadlines.due(of: lab) {
-                (assignment.due, assignment.followsPlatform) = (due, false)
+                assignment.moveDue(to: due, in: ClassDate(timeZone: labClass.timeZone), now: .max)
+                assignment.followsPlatform = false
                 changed.assignments[lab] = assignment
             }
             for (person, name) in names {
@@ -108,6 +109,7 @@ struct StoredClass: WorkSource {
                 changed.extensions[person, default: [:]][lab] = max(date, schedule.extensions[person]?[lab] ?? date)
             }
         }
+        changed.keepPlatformExtensions(of: schedule)
         return changed
     }
 
@@ -133,15 +135,16 @@ struct StoredClass: WorkSource {
         let roster = options.isSpreadsheet ? nil : try roster ?? rosterFile.map(Roster.init)
         var options = options
         if let roster {
-            // As in the browser, an import leaves the assignments of labs without work alone.
-            let worked = Set(grades.labs.filter(\.hasWork).map(\.id))
-            gradebook.labs.removeAll { !worked.contains($0.id) }
+            gradebook.prepareImport(matches: RosterMatching(roster, people: gradebook.rows.map(\.person)).matches)
             let saved = try ClassImport(grades, roster: roster, replacing: replaced, of: labClass.id, in: store)
             options.saved = saved.importChoices
         }
         let doubtful = Dictionary(grouping: batch.results.filter { $0.isInClass && $0.doubt != nil }, by: \.learner)
         for (index, row) in gradebook.rows.enumerated() {
-            for result in doubtful[row.name] ?? [] { gradebook.rows[index].scores[result.lab] = nil }
+            for result in doubtful[row.name] ?? [] {
+                gradebook.rows[index].scores[result.lab] = nil
+                gradebook.rows[index].missed.remove(result.lab)
+            }
         }
         let keys = try options.rosterKeys(in: roster)
         let remarks =
@@ -156,11 +159,13 @@ struct StoredClass: WorkSource {
         let files = SubmittedGrades(batch.results, rosterKeys: keys)
         let matcher = roster.map(RosterMatcher.init)
         let memberNames = Set(names.values.map(LearnerName.key))
-        let memberEntries = Set(matcher?.matches(of: gradebook.rows.map(\.person)).compactMap(\.entry) ?? [])
+        let entries = matcher?.matches(of: gradebook.rows.map(\.person)).map(\.entry) ?? []
         var skipped: [String] = []
         for row in files.gradebook.rows {
             let entry = matcher?.match(row.person).entry
-            if memberNames.contains(LearnerName.key(row.name)) || entry.map(memberEntries.contains) == true {
+            let members = entries.indices.filter { entry != nil && entries[$0] == entry }
+            for member in members { gradebook.rows[member].missed.subtract(row.scores.keys) }
+            if memberNames.contains(LearnerName.key(row.name)) || !members.isEmpty {
                 skipped.append(row.id)
             } else {
                 gradebook.rows.append(row)
@@ -191,6 +196,7 @@ struct StoredClass: WorkSource {
     }
 
     private func gradebook(of grades: ClassGrades, for roster: Roster?) throws -> Gradebook {
-        grades.gradebook.replacingRoster(rosterFile, with: roster, exported: try store.exportedPeople(in: labClass.id))
+        grades.gradebookWithMissedLabs.replacingRoster(
+            rosterFile, with: roster, exported: try store.exportedPeople(in: labClass.id))
     }
 }

@@ -41,7 +41,7 @@ extension PassbackJobs {
         let (old, linked) = (try classes.schedule(of: labClass), try classes.lineItemLabs(in: labClass.id))
         var new: Schedule = old
         for case (let lab?, let columns) in Dictionary(grouping: items, by: { linked[$0.url] }) {
-            new.setPlatformDue(columns.compactMap(\.due).max(), of: lab)
+            new.setPlatformDue(columns.compactMap(\.due).max(), of: lab, now: try now())
         }
         try labs.grader(labClass).savePlatformDates(new, replacing: old, now: now())
     }

@@ -32,7 +32,8 @@ enum Schema {
             backfill: DataStore.markSharedAnswers),
         Migration(name: "assigned courses and start codes", sql: assignedCourses + "\n" + startCodes),
         Migration(
-            name: "one set of rules", sql: [verifications, legacyEditions, temporaryLinks].joined(separator: "\n")),
+            name: "one set of rules",
+            sql: [verifications, legacyEditions, temporaryLinks, movedClosings].joined(separator: "\n")),
     ]
 }
 
@@ -66,6 +67,14 @@ extension Schema {
         ALTER TABLE link ADD COLUMN is_invitation BOOLEAN NOT NULL DEFAULT FALSE;
         ALTER TABLE link ADD COLUMN inviter INTEGER REFERENCES learner(person) ON DELETE CASCADE;
         CREATE INDEX link_by_inviter ON link (inviter);
+        """
+
+    /// See `Schedule.fixedClosings`.
+    static let movedClosings = """
+        ALTER TABLE extension ADD COLUMN moves_closing BOOLEAN NOT NULL DEFAULT TRUE;
+        UPDATE extension SET moves_closing = FALSE;
+        ALTER TABLE platform_due ADD COLUMN moves_closing BOOLEAN NOT NULL DEFAULT TRUE;
+        UPDATE platform_due SET moves_closing = FALSE;
         """
 
     /// See `Assignment.course`.

@@ -56,6 +56,12 @@ struct BulkRulesTests {
         try await save(["shop"], ["due": "2090-12-01T18:00"])
         #expect(try dates(\.closes, of: "shop", "three") == ["2090-12-03T18:00", "2090-10-22T18:00"])
         #expect(try site.schedule.assignments["sample/shop"]?.latePercent == 50)
+
+        let moving = ["move": "-7", "max-points": "2,5"]
+        #expect(try await preview(["shop", "two"], moving).body.contains("Homework, 2.5 points"))
+        try await save(["shop", "two"], moving)
+        #expect(try dates(\.due, of: "shop", "two") == ["2090-11-24T18:00", "2090-11-03T18:00"])
+        #expect(try site.schedule.assignments["sample/two"]?.maxPoints == 2.5)
     }
 
     @Test("One window gets one start code", arguments: [("", 1), ("7", 2)])
@@ -86,7 +92,9 @@ struct BulkRulesTests {
         arguments: [
             (["preset": "exam"], "needs an opening date"), (["interval": "7"], "needs a first date"),
             (["due": "2090-10-02T11:00", "interval": "0"], "from 1 to 365"), (["due": "soon"], "not a valid date"),
-            (["due": "2099-12-30T11:00", "interval": "7"], "not be after 2099"),
+            (["due": "2099-12-30T11:00", "interval": "7"], "from 2000 to 2099"),
+            (["due": "2090-10-02T11:00", "move": "7"], "Either move"), (["move": "366"], "from -365 to 365"),
+            (["max-points": "ten"], "must be a number"), (["max-points": "0"], "a positive number"),
             (["due": "2090-10-02T11:00", "opens": "2090-10-03T11:00"], "after the opening date"),
             (["late-percent": "50"], "Set a closing date"), (["late-days": "2"], "needs a due date"),
             (["start-code": "on"], "requires exam conditions"), (["position-sample/two": "-1"], "from 1 to 200"),

@@ -124,7 +124,8 @@ struct GradeModel {
         let extra: Int64 = (rules.minutes ?? 0) * 60 * percent / 100
         let due: Int64 = rules.due.map { max($0 + days * 86_400, term.extensions[person] ?? 0) + extra } ?? .max
         if rules.isExam, rules.latePercent == 0 { return (due, due) }
-        return (due, max(due, (rules.closes ?? 0) + days * 86_400 + extra))
+        guard let closes = rules.closes, let usual = rules.due else { return (due, due) }
+        return (due, rules.isExam ? max(due, closes + days * 86_400 + extra) : due + closes - usual)
     }
 
     /// The dates of a person's own attempts, which share one time limit.

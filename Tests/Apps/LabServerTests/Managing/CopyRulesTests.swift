@@ -78,7 +78,7 @@ struct CopyRulesTests {
         let copy = try site.launch("Grace", as: "Instructor", from: "Spring", custom: Self.link).labClass
         try await site.confirm(preview(in: copy), as: teacher)
         var schedule = try site.classes.schedule(of: copy)
-        schedule.setPlatformDue(due + 8 * 86_400, of: "mine/first")
+        schedule.setPlatformDue(due + 8 * 86_400, of: "mine/first", now: 0)
         #expect(schedule.deadlines == ["mine/first": due + 8 * 86_400])
     }
 }

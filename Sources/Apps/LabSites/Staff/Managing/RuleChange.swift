@@ -30,6 +30,8 @@ struct RuleChange {
     func save(reason: String, from path: String, on tab: ClassFrame.Tab, and more: () throws -> Void = {}) throws
         -> Response?
     {
+        var schedule = schedule
+        schedule.keepPlatformExtensions(of: old)
         let exposures: [String] = try ExamExposure(request: request, old: old, new: schedule).warnings()
         let decision = Decision(
             request: request, reason: reason, path: path, tab: tab, back: back, people: people, question: question,

@@ -12,13 +12,15 @@ import Wording
 /// Sets the rules of several labs at once, after a preview. An empty field leaves that rule of each lab as it is.
 struct BulkRulesForm {
     enum Field: String {
-        case preset, opens, due, interval
+        case preset, opens, due, interval, move
+        case maxPoints = "max-points"
         case latePercent = "late-percent"
         case lateDays = "late-days"
         case startCode = "start-code"
     }
 
     static let daysRange = 1...365
+    static let moveRange = -365...365
     static let positionsRange = 1...200
 
     private let request: ClassRequest
@@ -27,6 +29,9 @@ struct BulkRulesForm {
     private let due: Int64?
     /// The days from one position to the next.
     private let interval: Int?
+    /// The days by which all dates move.
+    private let move: Int?
+    private let maxPoints: Double?
     private let latePercent: Int?
     private let lateDays: Int?
     private let needsCode: Bool
@@ -39,10 +44,22 @@ struct BulkRulesForm {
         opens = try DeadlineField.seconds(Field.opens.rawValue, in: request, subject: "The opening date")
         due = try DeadlineField.seconds(Field.due.rawValue, in: request, subject: "The due date")
         interval = try request.number(Field.interval.rawValue, in: Self.daysRange, subject: "The interval")
+        move = try request.number(Field.move.rawValue, in: Self.moveRange, subject: "The number of days to move")
+        maxPoints = try request.fields[Field.maxPoints.rawValue].flatMap(Self.points)
         latePercent = try request.number(Field.latePercent.rawValue, in: 0...100, subject: "The credit for late work")
         lateDays = try request.number(Field.lateDays.rawValue, in: Self.daysRange, subject: "The number of late days")
         needsCode = request.fields[Field.startCode.rawValue] != nil
         if interval != nil, opens == nil, due == nil { throw SiteError(.badRequest, "An interval needs a first date.") }
+        if move != nil, opens != nil || due != nil {
+            throw SiteError(.badRequest, "Either move the dates, or enter new ones.")
+        }
+    }
+
+    /// Nil if the field is empty.
+    private static func points(_ text: String) throws -> Double? {
+        guard !text.isEmpty else { return nil }
+        guard let points = Points.value(text) else { throw SiteError(.badRequest, "The worth must be a number.") }
+        return Points.rounded(points)
     }
 
     func perform() throws -> Response {
@@ -50,7 +67,8 @@ struct BulkRulesForm {
         var change = try RuleChange(request)
         var codes: [[Int64?]: JoinCode] = [:]
         for (lab, position) in labs {
-            var rules = changed(change.old.rules(for: lab, courses: request.catalogue.courses), of: lab, at: position)
+            let old = change.old.rules(for: lab, courses: request.catalogue.courses)
+            var rules = try changed(old, of: lab, at: position)
             if needsCode {
                 let window = [rules.opens, rules.due]
                 rules.startCode = codes[window] ?? rules.startCode ?? change.old.startCode(for: rules)
@@ -88,35 +106,52 @@ struct BulkRulesForm {
         return labs.sorted { $0.position < $1.position }
     }
 
-    private func changed(_ old: Assignment, of lab: Lab, at position: Int) -> Assignment {
+    private func changed(_ old: Assignment, of lab: Lab, at position: Int) throws -> Assignment {
         let courses = request.catalogue.courses
-        let dates = request.dates
-        let days = (position - 1) * (interval ?? 0)
         var rules = preset.map { old.applying($0, to: lab, courses: courses) } ?? old
-        if let opens { rules.opens = dates.adding(days: days, to: opens) }
-        if let due {
-            let moved = dates.adding(days: days, to: due)
-            if let closes = rules.closes, let before = rules.due { rules.closes = moved + closes - before }
-            rules.due = moved
-            rules.followsPlatform = false
-        }
+        try refuse(setDates(of: &rules, at: position), of: lab)
+        if due != nil || rules.due != old.due { rules.followsPlatform = false }
+        if let maxPoints { rules.maxPoints = maxPoints }
         if let latePercent { rules.latePercent = latePercent }
-        if latePercent == 0 { rules.closes = nil }
-        // Without a due date, the check reports that this closing date needs one.
-        if let lateDays { rules.closes = dates.adding(days: lateDays, to: rules.due ?? request.now) }
         rules.limitModesIfFirstDue(since: old, lab: lab, courses: courses)
         return rules
     }
 
-    private func check(_ rules: Assignment, of lab: Lab) throws {
-        let problems = rules.problems(for: lab)
-        if let problem = Assignment.Field.allCases.compactMap({ problems[$0] }).first {
-            throw SiteError(.badRequest, "\(title(of: lab.id)): \(problem)")
+    /// Returns the problems of dates whose time the clocks skip.
+    private func setDates(of rules: inout Assignment, at position: Int) -> [Assignment.Field: String] {
+        let dates = request.dates
+        let offset = ClassDate.Distance(days: (position - 1) * (interval ?? 0))
+        if latePercent == 0 { rules.closes = nil }
+        var problems = move.map { rules.moveDates(days: $0, in: dates, now: request.now) } ?? [:]
+        if due != nil {
+            var date = due
+            let problem = dates.move(&date, by: offset, subject: "The due date")
+            problems = rules.moveDue(to: date, in: dates, now: request.now)
+            problems[.due] = problem
         }
-        let last = [rules.opens, rules.due, rules.closes].compactMap(\.self).max()
-        if let last, (try? request.dates.seconds(fieldValue: request.dates.fieldValue(last))) == nil {
+        if let opens {
+            rules.opens = opens
+            problems[.opens] = dates.move(&rules.opens, by: offset, subject: "The opening date")
+        }
+        if let lateDays {
+            // Without a due date, the check reports that this closing date needs one.
+            rules.closes = rules.due ?? request.now
+            problems[.closes] = dates.move(&rules.closes, by: .init(days: lateDays), subject: "The closing date")
+        }
+        return problems
+    }
+
+    private func refuse(_ problems: [Assignment.Field: String], of lab: Lab) throws {
+        guard let problem = Assignment.Field.allCases.compactMap({ problems[$0] }).first else { return }
+        throw SiteError(.badRequest, "\(title(of: lab.id)): \(problem)")
+    }
+
+    private func check(_ rules: Assignment, of lab: Lab) throws {
+        try refuse(rules.problems(for: lab), of: lab)
+        guard [rules.opens, rules.due, rules.closes].compactMap(\.self).allSatisfy(request.dates.hasValidYear) else {
+            let years = ClassDate.years
             throw SiteError(
-                .badRequest, "\(title(of: lab.id)): Its dates must not be after \(ClassDate.years.upperBound).")
+                .badRequest, "\(title(of: lab.id)): Its dates must be from \(years.lowerBound) to \(years.upperBound).")
         }
     }
 

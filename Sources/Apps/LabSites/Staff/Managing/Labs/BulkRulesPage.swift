@@ -85,6 +85,17 @@ struct BulkRulesPage {
                   Without an interval, all labs get the same dates.</p>
                 """),
             rule(
+                "Or move by",
+                """
+                \(number(Field.move.rawValue, in: BulkRulesForm.moveRange, label: "Days to move the dates by"))<span class="dim">days</span>
+                """),
+            rule(
+                "Worth",
+                """
+                <input type="number" step="any" name="\(Field.maxPoints.rawValue)" aria-label="Worth in points"
+                  value="\(request.fields[Field.maxPoints.rawValue] ?? "")"><span class="dim">points</span>
+                """),
+            rule(
                 "Late work",
                 """
                 \(number(Field.latePercent.rawValue, in: 0...100, label: "Late credit in percent"))<span class="dim">% for</span>

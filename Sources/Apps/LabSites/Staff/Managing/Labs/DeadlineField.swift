@@ -24,11 +24,8 @@ enum DeadlineField {
         if text == stored.map(request.dates.fieldValue) { return stored }
         do {
             return try request.dates.seconds(fieldValue: text)
-        } catch ClassDate.Problem.skipped {
-            throw SiteError(
-                .badRequest,
-                "\(subject) does not exist in \(request.labClass.timeZone), because the clocks go forward then. Choose another time."
-            )
+        } catch .skipped {
+            throw SiteError(.badRequest, request.dates.skippedMessage(subject: subject))
         } catch {
             throw SiteError(.badRequest, "\(subject) is not a valid date and time. Use the form 2026-10-02 18:00.")
         }

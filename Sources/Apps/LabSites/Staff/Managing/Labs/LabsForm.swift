@@ -86,10 +86,11 @@ struct LabsForm {
         var rules: Assignment = schedule.assignments[lab.id] ?? schedule.applyingDefaults(to: initial)
         guard due != rules.due else { return rules }
         let old: Assignment = rules
-        (rules.due, rules.followsPlatform) = (due, false)
+        let skipped = rules.moveDue(to: due, in: request.dates, now: request.now)
+        rules.followsPlatform = false
         rules.limitModesIfFirstDue(since: old, lab: lab, courses: request.catalogue.courses)
         let problems: [Assignment.Field: String] = rules.problems(for: lab)
-        guard let problem = problems[.due] ?? problems[.closes] else { return rules }
+        guard let problem = skipped.values.min() ?? problems[.due] ?? problems[.closes] else { return rules }
         throw SiteError(
             .badRequest, "\u{201C}\(request.catalogue.title(ofLab: lab.id))\u{201D}: \(problem) Change its rules first."
         )

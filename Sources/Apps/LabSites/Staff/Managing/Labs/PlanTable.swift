@@ -22,7 +22,10 @@ struct PlanTable {
     private func row(_ lab: String) -> Markup? {
         guard let rules = schedule.assignments[lab] else { return nil }
         let dates = request.dates
-        let terms = [rules.preset.title, rules.minutes.map { "\($0) min" }, rules.startCode.map { _ in "start code" }]
+        let terms = [
+            rules.preset.title, rules.maxPoints.map(Points.counted), rules.minutes.map { "\($0) min" },
+            rules.startCode.map { _ in "start code" },
+        ]
         let late = rules.closes.flatMap {
             rules.latePercent > 0 ? "\(rules.latePercent)% until \(dates.text($0))" : nil
         }

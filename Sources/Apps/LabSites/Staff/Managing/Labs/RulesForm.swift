@@ -93,8 +93,11 @@ struct RulesForm {
             return .page(RulesPage(request: request, form: self, isSaved: false).html(notice: nil))
         }
         _ = try request.staff.action(Action.self)
-        problems.merge(rules.problems(for: lab)) { unreadable, _ in unreadable }
+        let entered = rules
+        moveUneditedDates()
+        problems.merge(rules.problems(for: lab)) { earlier, _ in earlier }
         guard problems.isEmpty else {
+            rules = entered
             let notice = Notice(problem: "Nothing was saved. Correct the marked fields.")
             return .page(
                 RulesPage(request: request, form: self, isSaved: false).html(notice: notice), status: .badRequest)
@@ -109,6 +112,16 @@ struct RulesForm {
         }
         change.schedule = schedule
         return try change.save(reason: "Rules changed", from: path, on: .labs) ?? .seeOther(path, notice: Change.rules)
+    }
+
+    private mutating func moveUneditedDates() {
+        var moved = stored
+        let skipped = moved.moveDue(to: rules.due, in: request.dates, now: request.now)
+        for (field, date) in [(Assignment.Field.opens, \Assignment.opens), (.closes, \.closes)]
+        where rules[keyPath: date] == stored[keyPath: date] {
+            rules[keyPath: date] = moved[keyPath: date]
+            problems[field] = problems[field] ?? skipped[field]
+        }
     }
 
     private mutating func read() {

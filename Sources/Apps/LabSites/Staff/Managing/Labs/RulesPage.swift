@@ -86,11 +86,12 @@ struct RulesPage {
         let reported: String = rules.platformDue.map { " (\(request.dates.text($0)))" } ?? ""
         let follow: Markup = box(
             "platform-due", "Use the due date from the learning platform\(reported)", rules.followsPlatform)
+        let closingHint = rules.closes == nil ? "by default, when it is due" : "moves with the due date"
         let isOffered: Bool = Self.offersPlatformDate(rules, in: schedule, lab: lab.id)
         return [
             date(.opens, "Opens", rules.opens),
             date(.due, "Due", rules.due, extra: isOffered ? "\(follow)\(platformNote)" : nil),
-            date(.closes, "Closes", rules.closes, extra: hint("by default, when it is due")),
+            date(.closes, "Closes", rules.closes, extra: hint(closingHint)),
             number(.latePercent, "Late work", String(rules.latePercent), unit: "% credit until it closes"),
             number(.minutes, "Time limit", rules.minutes.map { String($0) }, empty: "none", unit: "minutes"),
         ]
