@@ -1,19 +1,28 @@
 import Classroom
 import Grading
+import LabFormat
 import LabHosting
+import LabLibrary
 import LabServer
 import Logging
 import Storage
 
 extension LabSite {
-    /// Stores what an earlier release did not: which editions are the server's own, and the classes' maximum points.
+    /// Stores what an earlier release did not: the labs of a class that had all, which editions are the server's
+    /// own, and the classes' maximum points.
     /// Call it before the first request, because work in a newer edition of a lab could change the maximums.
     package func backfill() throws {
         // This publishes newly added labs, and saves the first learner from waiting for the catalogue.
-        _ = labs.catalogue()
+        let catalogue = labs.catalogue()
+        let classes = ClassStore(labs.store)
+        for classID in try classes.classesWithAllLabs() {
+            // A lab whose file has errors at the moment is kept too.
+            let puzzles = Set(catalogue.puzzles.map(\.id))
+            try classes.assignImplicitly(labs.library.ids().filter { !puzzles.contains($0) }, to: classID)
+        }
         // It is repeated in the background, so a full disk need not stop the server.
         try? editionAudit.run()
-        for labClass in try ClassStore(labs.store).classesWithoutMaximums() {
+        for labClass in try classes.classesWithoutMaximums() {
             _ = try labs.grader(of: labClass).grades(of: labClass)
         }
     }

@@ -20,6 +20,9 @@ package struct ClassCopy: Sendable {
         let missing = schedule.uploadedLabs.subtracting((own + packs).flatMap { $0.report?.labs ?? [] })
         var newCodes: [JoinCode: JoinCode] = [:]
         for (lab, var rules) in schedule.assignments where !missing.contains(lab) {
+            // A lab has a maximum once it has appeared in the grades.
+            guard schedule.hasChosen(lab) || rules.maxPoints != nil else { continue }
+            rules.isImplicit = false
             rules.moveDates(days: days, in: dates, now: .min)
             rules.platformDue = nil
             if rules.isGraded, rules.solutions == .open { rules.solutions = rules.isExam ? .withheld : .afterClose }
@@ -34,7 +37,6 @@ package struct ClassCopy: Sendable {
 
     /// Replaces the rules of the copied labs. A due date that followed the earlier course follows the target's.
     package func apply(to schedule: inout Schedule) {
-        schedule.labClass.hasAllLabs = source.hasAllLabs
         schedule.labClass.countsHomeWork = source.countsHomeWork
         for (lab, var rules) in assignments {
             rules.platformDue = schedule.assignments[lab]?.platformDue
@@ -64,9 +66,6 @@ package struct ClassCopy: Sendable {
                 arguments: [copy, pack.id])
         }
         try ClassStore.evictUnusedPacks(in: target, db)
-        for lab in try String.fetchAll(db, sql: "SELECT lab FROM hidden_lab WHERE class = ?", arguments: [source.id]) {
-            try ClassStore.hide(lab, in: target, db)
-        }
         try DataStore.markSchedulesChanged(of: target, db)
     }
 }

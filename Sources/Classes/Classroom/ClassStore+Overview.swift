@@ -36,10 +36,10 @@ extension ClassStore {
                 sql: """
                     SELECT person, MAX(COALESCE(last_input, began)) AS last
                     FROM member JOIN learner USING (person) JOIN attempt ON attempt.learner = learner.id
-                    WHERE class = :class AND (:all OR lab IN (SELECT lab FROM assignment WHERE class = :class))
+                    WHERE class = :class AND lab IN (SELECT lab FROM assignment WHERE class = :class)
                     GROUP BY person
                     """,
-                arguments: ["class": labClass.id, "all": labClass.hasAllLabs])
+                arguments: ["class": labClass.id])
         }
     }
 

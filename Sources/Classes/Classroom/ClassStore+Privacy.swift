@@ -121,7 +121,7 @@ extension ClassStore {
         }
         if classes == 1 { return nil }
         let schedule = try schedule(of: labClass)
-        return labClass.hasAllLabs && played.allSatisfy(schedule.contains) ? nil : played.filter(schedule.contains)
+        return schedule.hasAllLabs && played.allSatisfy(schedule.contains) ? nil : played.filter(schedule.contains)
     }
 
     private static func json(_ value: some Encodable) throws(StoreError) -> Data {

@@ -18,7 +18,8 @@ extension ClassStore {
     package func copy(_ source: LabClass, named name: String, days: Int, clock: Int64) throws(StoreError) -> LabClass {
         try progress.write { db in
             var copy: LabClass = try Self.addClass(named: name, admission: .code, clock: clock, db)
-            (copy.hasAllLabs, copy.countsHomeWork) = (source.hasAllLabs, source.countsHomeWork)
+            copy.hidesBundledLabs = source.hidesBundledLabs
+            copy.countsHomeWork = source.countsHomeWork
             copy.timeZone = source.timeZone
             try Self.update(copy, db)
             let content = try ClassCopy(of: source, into: copy.id, days: days, db)

@@ -41,7 +41,7 @@ package struct ClassStore: Sendable {
         }
     }
 
-    /// A new class has all labs, and is joined with its code.
+    /// A new class has no assignments, and is joined with its code.
     package func addClass(named name: String, clock: Int64) throws(StoreError) -> LabClass {
         try progress.write { db in try Self.addClass(named: name, admission: .code, clock: clock, db) }
     }
@@ -67,12 +67,12 @@ package struct ClassStore: Sendable {
     static func update(_ labClass: LabClass, _ db: Database) throws {
         try db.execute(
             sql: """
-                UPDATE class SET name = ?, code = ?, admission = ?, has_all_labs = ?, counts_home_work = ?, time_zone = ?,
-                    ended = ?
+                UPDATE class SET name = ?, code = ?, admission = ?, hides_bundled_labs = ?, counts_home_work = ?,
+                    time_zone = ?, ended = ?
                 WHERE id = ?
                 """,
             arguments: [
-                labClass.name, labClass.code.characters, labClass.storedAdmission, labClass.hasAllLabs,
+                labClass.name, labClass.code.characters, labClass.storedAdmission, labClass.hidesBundledLabs,
                 labClass.countsHomeWork, labClass.timeZone, labClass.ended, labClass.id,
             ])
         try DataStore.adoptAttempts(where: "class.id = ?", labClass.id, db)
@@ -92,7 +92,7 @@ package struct ClassStore: Sendable {
                 db,
                 sql: """
                     INSERT INTO class (name, code, secret, admission, has_all_labs, counts_home_work, time_zone, created)
-                    VALUES (?, ?, ?, ?, TRUE, FALSE, ?, ?) ON CONFLICT (code) DO NOTHING RETURNING *
+                    VALUES (?, ?, ?, ?, FALSE, FALSE, ?, ?) ON CONFLICT (code) DO NOTHING RETURNING *
                     """,
                 arguments: [
                     name, JoinCode.random().characters, Token.random(), admission.rawValue, ZoneRules.localName,
@@ -104,20 +104,25 @@ package struct ClassStore: Sendable {
 
     /// Prepares a store for a server, and returns its first administrator.
     ///
-    /// The first time, this also adds a class that is open to everybody, with the learners who are already there.
+    /// The first time, this also adds a class with the learners who are already there. A server from before there
+    /// were classes was open to everybody and had all labs, so its class is too.
     @discardableResult
     package func setUp(clock: Int64) throws(StoreError) -> Person {
         try progress.write { db in
             let first = "SELECT * FROM learner WHERE administrator ORDER BY since, person LIMIT 1"
             if let row = try Row.fetchOne(db, sql: first) { return try Person(row) }
             if try Int.fetchOne(db, sql: "SELECT COUNT(*) FROM class") == 0 {
-                let labClass = try Self.addClass(named: "My class", admission: .open, clock: clock, db)
+                let labClass = try Self.addClass(named: "My class", admission: .code, clock: clock, db)
                 try db.execute(
                     sql: """
                         INSERT INTO member (class, person, role, joined) SELECT ?, person, ?, since FROM learner WHERE name <> ?
                         """,
                     arguments: [labClass.id, Role.learner.rawValue, SessionIdentity.unnamed])
-                try DataStore.adoptAttempts(where: "class.id = ?", labClass.id, db)
+                try db.execute(
+                    sql: """
+                        UPDATE class SET has_all_labs = TRUE, admission = '\(LabClass.Admission.open.rawValue)'
+                        WHERE EXISTS (SELECT 1 FROM link WHERE is_legacy)
+                        """)
             }
             var person = try DataStore.addPerson(named: "Instructor", clock: clock, db)
             try db.execute(sql: "UPDATE learner SET administrator = TRUE WHERE person = ?", arguments: [person.id])

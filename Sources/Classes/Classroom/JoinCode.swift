@@ -1,4 +1,6 @@
-/// The code with which learners join a class or start an exam, such as K7M-4QD. Case, spaces and hyphens do not matter.
+import Foundation
+
+/// The code with which learners join a class or start an exam, such as K7M-4QD. Case, width and separators do not matter.
 package struct JoinCode: Sendable, Hashable, Codable, CustomStringConvertible {
     /// The stored form: upper case, without separators.
     package let characters: String
@@ -8,7 +10,7 @@ package struct JoinCode: Sendable, Hashable, Codable, CustomStringConvertible {
     private static let length = 6
 
     package init(_ text: String) {
-        characters = text.uppercased().filter { $0.isLetter || $0.isNumber }
+        characters = text.precomposedStringWithCompatibilityMapping.uppercased().filter { $0.isLetter || $0.isNumber }
     }
 
     package static func random() -> JoinCode {

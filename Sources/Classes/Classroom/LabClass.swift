@@ -18,8 +18,8 @@ package struct LabClass: Sendable, Hashable {
     package var name: String
     package var code: JoinCode
     package var admission: Admission
-    /// Whether the class has every lab, or only the assigned ones.
-    package var hasAllLabs: Bool
+    /// Whether learners see only their assignments, and cannot practise the other bundled labs.
+    package var hidesBundledLabs: Bool
     /// Whether uploaded work counts if its seed does not come from this class.
     package var countsHomeWork: Bool
     /// An IANA name. Deadlines are entered and shown in it.
@@ -48,7 +48,7 @@ package struct LabClass: Sendable, Hashable {
         code = JoinCode(try row.decode(forColumn: "code"))
         admission = Admission(rawValue: try row.decode(forColumn: "admission")) ?? .closed
         isBeingDeleted = try row.decode(String.self, forColumn: "admission") == Self.deletionMark
-        hasAllLabs = try row.decode(forColumn: "has_all_labs")
+        hidesBundledLabs = try row.decode(forColumn: "hides_bundled_labs")
         countsHomeWork = try row.decode(forColumn: "counts_home_work")
         timeZone = try row.decode(forColumn: "time_zone")
         (ended, adoptsDates) = (try row.decode(forColumn: "ended"), try row.decode(forColumn: "adopts_dates"))

@@ -67,8 +67,11 @@ extension DataStore {
                     sql: "UPDATE attempt SET line_bytes = line_bytes + ? WHERE id = ?",
                     arguments: [json.utf8.count, pending.attempt.id])
                 try db.execute(
-                    sql: "INSERT INTO line (attempt, n, json, unchecked) VALUES (?, ?, ?, ?)",
-                    arguments: [pending.attempt.id, pending.line.n, json, pending.outcome?.uncheckedPoints ?? 0])
+                    sql: "INSERT INTO line (attempt, n, json, unchecked, deduction) VALUES (?, ?, ?, ?, ?)",
+                    arguments: [
+                        pending.attempt.id, pending.line.n, json, pending.outcome?.uncheckedPoints ?? 0,
+                        pending.outcome?.deduction ?? 0,
+                    ])
                 try Self.removeDraft(committedBy: pending.line, ofAttempt: pending.attempt.id, db)
                 return nil
             }

@@ -16,7 +16,8 @@ struct ClassCatalogueTests {
     @Test("Its labs come first, with each learner's deadlines; the others stay open")
     func deadlines() async throws {
         let site = try Site.shared()
-        let labClass = try site.changeFirstClass { ($0.hasAllLabs, $0.timeZone) = (false, "Europe/Berlin") }
+        let labClass = try site.changeFirstClass { $0.timeZone = "Europe/Berlin" }
+        try site.classStore.setAssignments([:], of: labClass.id, hasAllLabs: false)
         let (ann, bo) = (try site.newMember("Ann", of: labClass), try site.newMember("Bo", of: labClass))
         let labs: [String: Int64?] = ["sample/two": Self.past, "sample/three": Self.future + 60, "sample/extra": nil]
         try site.classStore.setAssignments(labs, of: labClass.id)

@@ -88,7 +88,7 @@ final class LaunchRouteTests {
             #expect(try await site.isSignedIn(#require(session(in: answer))))
         }
         let labClass = try #require(try site.classStore.classes().last)
-        #expect(try site.classStore.schedule(of: labClass).labs == ["sample/shop"] && !labClass.hasAllLabs)
+        #expect(try site.classStore.schedule(of: labClass).labs == ["sample/shop"])
         let replay = try await launch(one)
         #expect(replay.status == 403 && session(in: replay) == nil)
         #expect(site.log.messages == ["LTI launch refused: The launch was replayed: its nonce has been used already."])

@@ -57,17 +57,27 @@ struct Site {
         folder = try temporaryFolder()
         let store = try TestStore.open(folder: folder)
         if let learner { try store.remember(name: learner) }
-        if access != .owner { try ClassStore(store).setUp(clock: 0) }
         for (path, text) in files.merging(["sample/shop.md": text], uniquingKeysWith: { own, _ in own }) {
             try folder.write(text, to: "labs/\(path)")
         }
         let own = LabsFolder(root: folder.appending(path: "labs", directoryHint: .isDirectory))
         let library = LabSearchPath(own: own, packStores: [InstalledPacks(dataFolder: folder)])
         labs = LabProvider(listsShippedLabs ? library : LabSearchPath(folders: [own]), store: store)
+        if access != .owner { try Self.addOpenClass(to: labs) }
         site = LabSite(labs: labs, access: access, uploadSeconds: uploadSeconds)
         site.grader = .inProcess(GradingEditions(library: labs.library))
         site.packChecker = .inProcess(labs.library)
         responder = SiteResponder(site.router(), publicURL: publicURL.flatMap(SiteURL.init))
+    }
+
+    /// Anybody can join it by name, and it has all labs but the puzzles.
+    private static func addOpenClass(to labs: LabProvider) throws {
+        let classes = ClassStore(labs.store)
+        try classes.setUp(clock: 0)
+        let id = try classes.classes()[0].id
+        try classes.changeClass(id) { $0.admission = .open }
+        let ids = try labs.library.ids().filter { try !labs.library.texts(of: $0).lab.contains("\nkind: puzzle") }
+        try classes.assignImplicitly(ids, to: id)
     }
 
     /// The page of a lab, loaded after some lines were typed into it.

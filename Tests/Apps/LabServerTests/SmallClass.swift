@@ -31,9 +31,9 @@ struct SmallClass {
         let site = try Site.withCourses(learner: nil, access: .personalLinks(hostNames: []), adding: files)
         let classes = ClassStore(site.host.store)
         var labClass = try #require(classes.classes().first)
-        (labClass.hasAllLabs, labClass.timeZone) = (deadlines == nil, "Europe/Berlin")
+        labClass.timeZone = "Europe/Berlin"
         try classes.changeClass(labClass.id) { $0 = labClass }
-        try classes.setAssignments(deadlines ?? [:], of: labClass.id)
+        if let deadlines { try classes.setAssignments(deadlines, of: labClass.id, hasAllLabs: false) }
         (self.site, self.classes, self.labClass) = (site, classes, labClass)
         assistant = try await Self.add("Assistant", as: .assistant, to: labClass, on: site)
         first = try await Self.add("Learner <i>07</i>", as: .learner, to: labClass, on: site)

@@ -33,7 +33,6 @@ final class FilledStore {
         try classes.setRoster(RosterFile(name: name, bytes: [0xFF, 0xFE], uploaded: 1), of: labClass.id)
         try execute(
             """
-            INSERT INTO hidden_lab (class, lab) VALUES (:class, 't/hidden');
             INSERT INTO replay_run (class, total) VALUES (:class, 1);
             INSERT INTO grade_column (class, lab, target) VALUES (:class, 't/base', :text);
             INSERT INTO platform_context (class, platform, deployment, context) SELECT :class, id, '1', :text FROM platform;
@@ -105,6 +104,8 @@ final class FilledStore {
             INSERT INTO draft (attempt, question, number, digest, clock, writer, sequence, text)
                 SELECT attempt.id, '1.1', 0, '', 1, '', 0, :text FROM attempt JOIN learner ON learner = learner.id
                 WHERE person = :person ON CONFLICT DO NOTHING;
+            INSERT INTO begun_lab (class, person, lab) VALUES (:class, :person, 't/more');
+            INSERT INTO practice_start (class, person, lab, started) VALUES (:class, :person, 't/base', 1);
             INSERT INTO platform_due (class, person, lab, due) VALUES (:class, :person, 't/base', 7);
             INSERT INTO grade_override (class, person, lab, reason) VALUES (:class, :person, 't/base', :text);
             INSERT INTO grade_history (class, person, lab, changed, author, reason, old_grade, new_grade)

@@ -11,7 +11,7 @@ import Testing
 struct PrivacyTests {
     /// Tables that hold nothing about a single person. Every other table must be covered by export and deletion.
     private static let classTables: Set<String> = [
-        "class", "assignment", "roster", "grade_column", "hidden_lab", "replay_run", "pack", "pack_item",
+        "class", "assignment", "roster", "grade_column", "replay_run", "pack", "pack_item",
         "platform_context", "platform_service", "platform_list", "line_item",
     ]
     private static let serverTables: Set<String> = [
@@ -81,9 +81,7 @@ struct PrivacyTests {
     func limitedExport() throws {
         try filled.begin("t/more", by: person)
         try filled.fill(person.id, in: filled.addClass("Networks"), text: "A private question")
-        var limited = labClass
-        limited.hasAllLabs = false
-        for json in [try classes.export(person: person.id, in: limited), try classes.export(limited)] {
+        for json in [try classes.export(person: person.id, in: labClass), try classes.export(labClass)] {
             let text = String(decoding: json, as: UTF8.self)
             #expect(text.contains("t/base") && !text.contains("t/more") && !text.contains("A private question"))
         }

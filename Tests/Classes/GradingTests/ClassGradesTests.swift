@@ -22,7 +22,8 @@ import Testing
     init() throws {
         room = try Classroom()
         classes = ClassStore(room.store)
-        labClass = try classes.addClass(named: "Databases", clock: Classroom.monday + 1_000_000)
+        labClass = try classes.addClass(
+            named: "Databases", labs: room.library.ids(), clock: Classroom.monday + 1_000_000)
         person = try #require(try classes.addMember(named: "Learner 07", to: labClass.id, clock: 0))
     }
 
@@ -91,11 +92,9 @@ import Testing
         try classes.setAssignments(["t/more": monday], of: labClass.id)
         #expect(try grades().labs.map(\.id) == ["t/base", "t/more"])
 
-        try classes.setAssignments(["t/more": monday], of: labClass.id)
-        var chosen = self
-        chosen.labClass.hasAllLabs = false
-        #expect(try chosen.grades().labs.map(\.id) == ["t/more"])
-        #expect(try chosen.grades().gradebook.spreadsheet().rows[2].last == "0")
+        try classes.setAssignments(["t/more": monday], of: labClass.id, hasAllLabs: false)
+        #expect(try grades().labs.map(\.id) == ["t/more"])
+        #expect(try grades().gradebook.spreadsheet().rows[2].last == "0")
     }
 
     @Test(arguments: [("true", [Input.check], false), ("db.t.countDocuments() > 0", Classroom.solved, true)])

@@ -4,6 +4,7 @@ import LabFormat
 import LabLibrary
 import SimKernel
 import Storage
+import StoreTestSupport
 import Testing
 
 @testable import Grading
@@ -58,7 +59,7 @@ struct CopyingTests {
         room = try Classroom()
         try room.write(Self.lab, to: "labs/t/stock.md")
         classes = ClassStore(room.store)
-        labClass = try classes.addClass(named: "Databases", clock: 0)
+        labClass = try classes.addClass(named: "Databases", labs: room.library.ids())
         texts = try room.library.texts(of: "t/stock")
         lab = try PlayableLab.edition(texts).lab
     }

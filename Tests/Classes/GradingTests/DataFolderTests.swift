@@ -38,7 +38,9 @@ struct DataFolderTests {
 
     private func startClass() throws -> ClassID {
         try classes.setUp(clock: 0)
-        return try #require(classes.classes().first).id
+        let id = try #require(classes.classes().first).id
+        try classes.assignImplicitly(room.library.ids(), to: id)
+        return id
     }
 
     @Test("A folder that was never served has everybody's work, and gets no class by being read")
@@ -95,7 +97,7 @@ struct DataFolderTests {
     @Test("One of several classes must be chosen")
     func severalClasses() throws {
         _ = try startClass()
-        let second = try classes.addClass(named: "Evening", clock: 0)
+        let second = try classes.addClass(named: "Evening", labs: room.library.ids())
         try classes.set(.learner, of: id("Bo"), in: second.id, clock: 0)
         #expect(failure { try source() }.hasSuffix("Choose \"My class\" or \"Evening\" with --class."))
         #expect(failure { try source(className: "Morning") }.contains("has no class \"Morning\""))

@@ -58,6 +58,7 @@ struct OpenStepTests {
         try classes.setUp(clock: 0)
         let question = HelpQuestion(lab: "t/base", step: 1, text: "How?")
         let (eve, classID) = (try room.store.existingPerson(named: "eve").id, try classes.classes()[0].id)
+        try classes.assignImplicitly(["t/base"], to: classID)
         _ = try classes.askForHelp(question, by: eve, in: classID, clock: now)
         let source = try WorkSources.open([room.path("data")], className: nil, library: room.library)
         let grader = Grader.inProcess(GradingEditions(library: room.library))

@@ -11,12 +11,21 @@ extension ClassStore {
         try save(new, replacing: old)
     }
 
-    /// Replaces the class's assignments with Homework that has these due dates.
-    package func setAssignments(_ dues: [String: Int64?], of classID: ClassID, hasAllLabs: Bool? = nil) throws {
-        try changeSchedule(of: classID) {
-            $0.assignments = dues.mapValues(Assignment.init(due:))
-            $0.labClass.hasAllLabs = hasAllLabs ?? $0.hasAllLabs
+    /// Replaces the class's assignments with Homework that has these due dates. A class with all labs keeps the others,
+    /// unless `hasAllLabs` is false.
+    package func setAssignments(_ dues: [String: Int64?], of classID: ClassID, hasAllLabs: Bool = true) throws {
+        try changeSchedule(of: classID) { schedule in
+            let implicit = schedule.assignments.filter { hasAllLabs && $0.value.isImplicit }.keys
+            schedule.assignments = dues.mapValues(Assignment.init(due:))
+            for lab in implicit { schedule.assignments[lab, default: Assignment()].isImplicit = true }
         }
+    }
+
+    /// A new class with these labs, which it treats like a class of an earlier release that had all labs.
+    package func addClass(named name: String, labs: [String], clock: Int64 = 0) throws -> LabClass {
+        let labClass = try addClass(named: name, clock: clock)
+        try assignImplicitly(labs, to: labClass.id)
+        return labClass
     }
 
     /// Nil removes the extension.

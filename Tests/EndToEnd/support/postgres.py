@@ -10,6 +10,7 @@ import shutil
 import signal
 import subprocess
 import tempfile
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Self
 
@@ -172,6 +173,15 @@ class Standby(Postgres):
 
     def promote(self) -> None:
         assert self.query(self.url(), "SELECT pg_promote()") == ["t"]
+
+
+def query(url: str, sql: str, environment: Mapping[str, str]) -> None:
+    """Runs statements in a database that is only known by its URL."""
+    psql = (find_programs(UNPACKED) or find_programs(Path("/usr"))) / "psql"
+    libraries = os.pathsep.join(map(str, UNPACKED.glob("lib/*-linux-gnu")))
+    subprocess.run(
+        [psql, "--no-psqlrc", "--quiet", "-v", "ON_ERROR_STOP=1", "-c", sql, url],
+        env={**environment, "LD_LIBRARY_PATH": libraries}, timeout=TIMEOUT, check=True)
 
 
 def with_ports(url: str, *ports: int) -> str:

@@ -4,10 +4,12 @@ import re
 import signal
 import subprocess
 import tempfile
+import time
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Self
 
+from .open_class import open_class
 from .processes import children, signal_with_children
 from .program import Program
 from .waiting import TIMEOUT, eventually
@@ -21,9 +23,13 @@ class Server:
 
     def __init__(
         self, program: Program, *arguments: object, port: int = 0, env: Mapping[str, str] | None = None,
-        log_file: Path | None = None,
+        log_file: Path | None = None, opens_class: bool = True,
     ):
-        """`log_file` receives the standard error. The default is a new file in the program's folder."""
+        """`log_file` receives the standard error. The default is a new file in the program's folder.
+
+        Unless `opens_class` is false, anybody can join the class that a new server creates, and it has all labs.
+        """
+        self.opens_class, self.started = opens_class, 0
         self.program, self.port, self.env = program, port, dict(env or {})
         self.arguments = [*arguments, "--port", port]
         self.process: subprocess.Popen | None = None
@@ -42,6 +48,7 @@ class Server:
 
     def start(self) -> Self:
         """Returns at once, without waiting until the server listens."""
+        self.started = int(time.time())
         with self.output_file.open("w") as output, self.log_file.open("a") as log:
             self.process = self.program.start(*self.arguments, env=self.env, stdout=output, stderr=log)
         return self
@@ -53,6 +60,8 @@ class Server:
 
         eventually(has_greeted, "the server to listen", interval=0.01)
         self.port = int(re.search(r"http://127\.0\.0\.1:(\d+)", self.greeting)[1])
+        if self.opens_class and "/join/" in self.greeting:
+            open_class(self.program.folder, self.arguments, self.program.environment(self.env), self.started)
         return self
 
     def stop(self, how: signal.Signals = signal.SIGINT) -> int:
@@ -87,6 +96,11 @@ class Server:
     @property
     def instructor_link(self) -> str:
         return re.search(r"^Instructor: (\S+)", self.greeting, re.MULTILINE)[1]
+
+    @property
+    def join_path(self) -> str:
+        """The path of the printed address, which has the join code."""
+        return re.search(r"/join/\S+", self.greeting)[0]
 
     @property
     def driver_uri(self) -> str:

@@ -22,6 +22,9 @@ package struct Catalogue: Sendable {
     /// The id of the bundled course for newcomers; nil if it is not listed, or an author's course has replaced it.
     package private(set) var introductoryCourse: String?
 
+    /// The ids of the listed labs that come with the program.
+    package private(set) var bundledLabs: Set<String> = []
+
     package init() {}
 
     /// - Parameter listings: In the order of the search path. If several have the same id, the first one wins.
@@ -46,6 +49,7 @@ package struct Catalogue: Sendable {
         let shipped: [Course] = visible.filter { $0.source == .shipped }.flatMap(\.courses)
         introductoryCourse = shipped.first { $0.id == LabsFolder.introductoryCourse }?.id
         orderedLabs = ordered(Set(labs.keys))
+        bundledLabs = Set(visible.filter { $0.source == .shipped }.flatMap(\.labs.keys))
     }
 
     /// The indices of the groups in the order that suits a selection of labs.
@@ -85,6 +89,9 @@ package struct Catalogue: Sendable {
         shown.orderedLabs.removeAll(where: hidden.contains)
         return shown
     }
+
+    /// What a visitor without an account may see.
+    package var bundled: Catalogue { hiding(Set(labs.keys).subtracting(bundledLabs)) }
 
     package var puzzles: [Lab] { orderedLabs.compactMap { labs[$0] }.filter(\.isPuzzle) }
 

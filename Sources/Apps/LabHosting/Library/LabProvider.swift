@@ -71,6 +71,9 @@ package final class LabProvider: Sendable {
     /// A lab of the catalogue. This parses no other lab.
     package func listedLab(_ id: String) -> Lab? { try? lab(id).edition.lab }
 
+    /// Whether a lab comes with the program, and no other folder replaces it. This parses no lab.
+    package func isBundled(_ id: String) -> Bool { library.folder(ofLab: id)?.isBundled ?? false }
+
     package func edition(of id: String) throws(HostingError) -> LabEdition { try lab(id).edition }
 
     package func editionWithTexts(of id: String) throws(HostingError) -> (LabEdition, LogicTexts) {

@@ -41,14 +41,13 @@ struct VerifiedLaunch: Sendable {
             (lab, course, address, linked) = (id, parent?.id, LabAddress(found, in: parent), [id])
         } else if let linkedCourse {
             (course, path) = (linkedCourse.id, linkedCourse.pagePath())
-            // An optional lab must not become graded homework by itself.
+            // An optional lab must not become graded homework by itself, and an upload may be an exam.
             linked = linkedCourse.requiredLabs.map(\.lab.name).filter {
-                catalogue.labs[$0] != nil && !schedule.hides($0)
+                catalogue.labs[$0] != nil && !schedule.uploadedLabs.contains($0)
             }
         }
         if !schedule.labs.isSuperset(of: linked) {
-            // A launch must not restrict the modes of a lab that the class already has.
-            let courses: [Course]? = schedule.hasAllLabs ? [] : course.flatMap(catalogue.course).map { [$0] }
+            let courses: [Course]? = course.flatMap(catalogue.course).map { [$0] }
             try classes.assign(catalogue.homework(linked, in: courses), to: labClass)
         }
         guard var address else { return }

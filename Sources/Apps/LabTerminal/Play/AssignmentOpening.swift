@@ -25,6 +25,12 @@ struct AssignmentOpening {
         if let refusal = access.refusal(toOpen: mode, isPractice: isPractice, now: WallTime.now()) {
             throw PlainError(refusal)
         }
+        let limiting = access.classesLimitingPractice(now: WallTime.now())
+        if mode == .demo || isPractice, !limiting.isEmpty, let person = try store.person(learner: learner) {
+            guard try classes.startPractice(of: lab, by: person, in: limiting, clock: WallTime.now()) else {
+                throw PlainError(ClassStore.practiceRefusal)
+            }
+        }
     }
 
     var salt: String? { access.enrolment?.salt }
@@ -78,7 +84,10 @@ struct AssignmentOpening {
             $0.hasEnded ? $0.notice : "\($0.notice) Choose the class with --class."
         }
         let overLimit = started.enrolment?.limitNotice(forAttempt: session.savedID)
-        return lines(of: started) + [overLimit, otherClass].compactMap(\.self)
+        let isRepeated = session.session.journal.header.number > 1 && !lab.isPuzzle
+        let isGraded = started.learnerEnrolment?.assignment.isGraded ?? false
+        let restart = isRepeated && isGraded ? Assignment.restartWarning : nil
+        return lines(of: started) + [overLimit, otherClass, restart].compactMap(\.self)
     }
 
     /// Asks the store again, because the rules may have changed while the learner worked.

@@ -19,6 +19,9 @@ package struct Assignment: Sendable, Hashable, Codable {
         case practice, homework, exam
     }
 
+    package static let restartWarning =
+        "Points that you lost to hints, solutions and wrong answers stay lost in your grade."
+
     package var isGraded = true
     /// Only work that was started under this rule counts, and the lab cannot be opened in any other way.
     package var isExam = false
@@ -46,6 +49,9 @@ package struct Assignment: Sendable, Hashable, Codable {
     package var followsPlatform = false
     /// The id of the course through which the lab was assigned; nil for the first course that lists it.
     package var course: String?
+    /// Whether the class only has the lab because it had all labs in an earlier release. Such a lab is not listed
+    /// until it has a due date or work, and its demo stays open.
+    package var isImplicit = false
 
     package init(due: Int64? = nil) { self.due = due }
 
@@ -67,8 +73,8 @@ package struct Assignment: Sendable, Hashable, Codable {
         maxPoints ?? Double(lab.classPoints(in: (gradedModes(of: lab).first ?? .lab).rawValue))
     }
 
-    /// A lab that a class has only because it has all labs allows every mode. With its first due date it becomes
-    /// Homework in the modes of its courses, unless other modes are chosen.
+    /// An implicit assignment allows every mode. With its first due date it becomes Homework
+    /// in the modes of its courses, unless other modes are chosen.
     package mutating func limitModesIfFirstDue(since old: Assignment, lab: Lab, courses: [Course]) {
         guard old.due == nil, due != nil, preset == .homework, old.modes == Set(Mode.allCases), modes == old.modes
         else { return }
@@ -96,6 +102,7 @@ package struct Assignment: Sendable, Hashable, Codable {
         (rules.opens, rules.due, rules.closes, rules.maxPoints) = (opens, due, closes, maxPoints)
         (rules.platformDue, rules.followsPlatform) = (platformDue, followsPlatform)
         rules.course = course
+        rules.isImplicit = isImplicit
         switch preset {
         case .homework: break
         case .practice: (rules.isGraded, rules.modes, rules.solutions) = (false, Set(Mode.allCases), .open)
@@ -123,6 +130,7 @@ extension Assignment {
         followsPlatform = try row.decode(forColumn: "follows_platform")
         withholdsWrittenPoints = try row.decode(forColumn: "withholds_written_points")
         course = try row.decode(forColumn: "course")
+        isImplicit = try row.decode(forColumn: "is_implicit")
         let code: String? = try row.decode(forColumn: "start_code")
         startCode = code.map { JoinCode($0) }
     }
@@ -134,7 +142,7 @@ extension Assignment {
             "modes": modes.map(\.rawValue).sorted().joined(separator: " "), "has_hints": hasHints,
             "solutions": solutions.rawValue, "max_points": maxPoints, "platform_due": platformDue,
             "follows_platform": followsPlatform, "withholds_written_points": withholdsWrittenPoints,
-            "course": course, "start_code": startCode?.characters,
+            "course": course, "start_code": startCode?.characters, "is_implicit": isImplicit,
         ]
     }
 }

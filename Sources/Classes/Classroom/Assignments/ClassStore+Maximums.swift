@@ -7,14 +7,9 @@ extension ClassStore {
         let arguments: StatementArguments = ["class": classID, "lab": lab, "points": points]
         return try progress.write { db in
             try db.execute(
-                sql: """
-                    INSERT INTO assignment (class, lab, follows_platform) SELECT id, :lab, adopts_dates FROM class
-                    WHERE id = :class AND has_all_labs AND :lab NOT IN (\(DataStore.puzzleIDs(inClass: "class.id")))
-                    AND NOT EXISTS (
-                        SELECT 1 FROM hidden_lab JOIN private_lab USING (lab) WHERE class = :class AND lab = :lab)
-                    ON CONFLICT DO NOTHING;
-                    UPDATE assignment SET max_points = :points WHERE class = :class AND lab = :lab AND max_points IS NULL
-                    """, arguments: arguments)
+                sql:
+                    "UPDATE assignment SET max_points = :points WHERE class = :class AND lab = :lab AND max_points IS NULL",
+                arguments: arguments)
             try DataStore.markSchedulesChanged(of: classID, db)
             let query = "SELECT max_points FROM assignment WHERE class = :class AND lab = :lab"
             return try Double.fetchOne(db, sql: query, arguments: arguments) ?? points

@@ -11,23 +11,13 @@ extension ClassStore {
         let id: ClassID = new.labClass.id
         try progress.write { db in
             if new.labClass != old.labClass, var stored = try Self.labClass(id: id, db) {
-                if new.hasAllLabs != old.hasAllLabs { stored.hasAllLabs = new.hasAllLabs }
                 if new.labClass.countsHomeWork != old.labClass.countsHomeWork {
                     stored.countsHomeWork = new.labClass.countsHomeWork
                 }
                 try Self.update(stored, db)
             }
-            // In a class with all labs, storing a maximum may have added assignments since `old` was read.
-            let added: [String: Assignment] = try Schedule(old.labClass, db).assignments.filter {
-                old.assignments[$0.key] == nil
-            }
             for (lab, assignment) in new.assignments.changes(since: old.assignments) {
-                var before: Assignment = old.assignments[lab] ?? Assignment()
-                before.followsPlatform = added[lab]?.followsPlatform ?? before.followsPlatform
-                try Self.change(before, to: assignment, of: lab, in: id, db)
-            }
-            for (lab, rules) in added where old.contains(lab) && !new.contains(lab) {
-                try Self.change(rules, to: nil, of: lab, in: id, db)
+                try Self.change(old.assignments[lab] ?? Assignment(), to: assignment, of: lab, in: id, db)
             }
             for (person, allowance) in new.allowances.changes(since: old.allowances) {
                 try Self.replaceRow(
@@ -58,8 +48,12 @@ extension ClassStore {
         throws
     {
         guard let new else { return try replaceRow(in: "assignment", ["class": classID, "lab": lab], with: nil, db) }
+        // What a learner did before the lab became graded must not limit their points.
+        let onConflict = new.isGraded && !old.isGraded ? "UPDATE SET graded_since = excluded.graded_since" : "NOTHING"
         try db.execute(
-            sql: "INSERT INTO assignment (class, lab) VALUES (?, ?) ON CONFLICT DO NOTHING", arguments: [classID, lab])
+            sql:
+                "INSERT INTO assignment (class, lab, graded_since) VALUES (?, ?, ?) ON CONFLICT (class, lab) DO \(onConflict)",
+            arguments: [classID, lab, WallTime.now()])
         for (before, after) in zip(old.columns, new.columns) where before.value?.sqlValue != after.value?.sqlValue {
             try db.execute(
                 sql: "UPDATE assignment SET \(after.key) = ? WHERE class = ? AND lab = ?",

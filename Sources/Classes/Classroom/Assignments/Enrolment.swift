@@ -93,9 +93,12 @@ package struct ScheduledClass: Sendable {
 }
 
 extension [ScheduledClass] {
-    /// The uploaded labs that none of the classes shows yet.
-    package var hiddenLabs: Set<String> {
-        Set(flatMap(\.schedule.hiddenUnlessAssigned).filter { lab in !contains { $0.schedule.contains(lab) } })
+    /// Whether a member of these classes sees a lab. Only a bundled one is open without an assignment.
+    package func shows(_ lab: String, isBundled: Bool, to person: PersonID) -> Bool {
+        if contains(where: { $0.schedule.contains(lab) }) { return true }
+        guard isBundled else { return contains { $0.schedule.begunLabs[person, default: []].contains(lab) } }
+        let active = filter { !$0.hasEnded }
+        return active.isEmpty || active.contains { !$0.labClass.hidesBundledLabs }
     }
 
     /// The classes in which a person can work on a lab. Those that they teach are only included if there is no other.

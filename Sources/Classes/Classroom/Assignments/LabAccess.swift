@@ -21,12 +21,15 @@ package struct LabAccess: Sendable, Hashable, Codable {
     /// When the last exam on this lab closes for everybody.
     private var lastExamCloses: Int64?
     private var hintsWithheldUntil = Int64.min
-    /// Set by an exam in another of their classes, a pack that hides the lab, or a class that awaits its rules.
+    /// Set by an exam in another of their classes, or by a class that awaits its rules.
     private var block: Block?
 
     package private(set) var attendsClass = false
     /// Whether written answers may be graded without a closing date, now or once the lab is assigned.
     private var isGradedWithoutEnd = false
+
+    /// See `classesLimitingPractice`, with the last second for which that holds.
+    private var practiceLimits: [ClassID: Int64] = [:]
 
     /// Unrestricted access.
     package init() {}
@@ -49,9 +52,6 @@ package struct LabAccess: Sendable, Hashable, Codable {
                 }
                 if isEndless ?? (enrolment == nil) { isGradedWithoutEnd = true }
             }
-            if enrolment == nil, other.schedule.hides(lab) {
-                block = Block(reason: "This lab has not been assigned yet.", until: .max)
-            }
             if other.labClass.awaitsRules, !other.hasEnded, enrolment == nil || enrolment?.classID == other.labClass.id
             {
                 block = Block(reason: "Your instructor has not opened \(other.labClass.name) yet.", until: .max)
@@ -61,6 +61,9 @@ package struct LabAccess: Sendable, Hashable, Codable {
             if withheld > solutionsWithheldUntil ?? .min { solutionsWithheldUntil = withheld }
             let closes: Int64 = min(
                 other.schedule.cutoffs(of: lab, for: person.id).closes ?? .max, other.labClass.ended ?? .max)
+            if rules.isGraded, !rules.isExam, other.schedule.hasChosen(lab) {
+                practiceLimits[other.labClass.id] = closes
+            }
             if !rules.hasHints { hintsWithheldUntil = max(hintsWithheldUntil, closes, withheld) }
             guard rules.isExam else { continue }
             lastExamCloses = max(other.schedule.lastClose(of: lab) ?? .max, lastExamCloses ?? .min)
@@ -91,6 +94,12 @@ package struct LabAccess: Sendable, Hashable, Codable {
     }
 
     package func offersSolutions(now: Int64) -> Bool { now > solutionsWithheldUntil ?? .min }
+
+    /// The classes in which the learner can still earn points. The demo and practice show the solutions for free, so
+    /// they need `ClassStore.startPractice`.
+    package func classesLimitingPractice(now: Int64) -> [ClassID] {
+        practiceLimits.filter { now <= $0.value }.keys.sorted()
+    }
 
     /// Unlike a solution, a model answer costs no points, so it is withheld for as long as copying it could earn some.
     package func offersModelAnswers(now: Int64) -> Bool { offersSolutions(now: now) && !isGradedWithoutEnd }

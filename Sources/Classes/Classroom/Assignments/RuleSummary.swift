@@ -29,6 +29,8 @@ package struct RuleSummary: Sendable {
         rows.append(("Hints", rules.hasHints ? "available; they may cost points" : "turned off"))
         let solutions: String =
             switch solutionsWithheldUntil {
+            case nil where rules.isGraded && !rules.isExam && !rules.isImplicit:
+                "a solution costs points; the demo opens once you have finished the lab"
             case nil: "available; the instructor sees if you use them"
             case .max?: "when the instructor releases them"
             case let until?: "after \(dates.text(until))"

@@ -8,7 +8,7 @@ package import Storage
 /// nothing; a preview grades with such a copy.
 package struct Schedule: Sendable, Hashable {
     package var labClass: LabClass
-    /// Keyed by lab. In a class with all labs, a lab without an entry has the default rules.
+    /// Keyed by lab.
     package var assignments: [String: Assignment] = [:]
     /// By person and lab.
     package var extensions: [PersonID: [String: Int64]] = [:]
@@ -28,13 +28,15 @@ package struct Schedule: Sendable, Hashable {
     package let uploadedLabs: Set<String>
     /// The labs that only other classes have uploaded.
     package let foreignLabs: Set<String>
-    /// Uploaded labs that learners cannot see unless they are assigned, even in a class with all labs.
-    package let hiddenUnlessAssigned: Set<String>
-    /// Puzzles are open to everybody, but even a class with all labs only has those that it assigns.
+    /// By lab, when it was assigned or became graded. Only help taken since then limits the points of other attempts.
+    package private(set) var gradedSince: [String: Int64] = [:]
+    /// The labs without an assignment that stay open to a member, who had begun them in an earlier release.
+    private(set) var begunLabs: [PersonID: Set<String>] = [:]
     private let puzzles: Set<String>
 
     var dates: ClassDate { ClassDate(timeZone: labClass.timeZone) }
-    package var hasAllLabs: Bool { labClass.hasAllLabs }
+    /// Whether the class is from an earlier release, and has never been given a selection of labs.
+    package var hasAllLabs: Bool { assignments.values.contains(where: \.isImplicit) }
     /// The labs that have an entry in `assignments`.
     package var labs: Set<String> { Set(assignments.keys) }
     /// The labs for which `hasChosen` is true.
@@ -42,20 +44,13 @@ package struct Schedule: Sendable, Hashable {
     /// By lab.
     package var deadlines: [String: Int64] { assignments.compactMapValues(\.due) }
 
-    package func contains(_ lab: String) -> Bool {
-        let isIncluded = hasAllLabs && !hiddenUnlessAssigned.contains(lab) && !puzzles.contains(lab)
-        return (isIncluded || assignments[lab] != nil) && !foreignLabs.contains(lab)
-    }
+    package func contains(_ lab: String) -> Bool { assignments[lab] != nil && !foreignLabs.contains(lab) }
 
-    package func hides(_ lab: String) -> Bool { hiddenUnlessAssigned.contains(lab) && assignments[lab] == nil }
-
-    /// False for a lab without a due date that the class only has because it has all labs.
-    package func hasChosen(_ lab: String) -> Bool {
-        assignments[lab].map { !hasAllLabs || $0.due != nil || puzzles.contains(lab) } ?? false
-    }
+    /// False for an implicit assignment without a due date.
+    package func hasChosen(_ lab: String) -> Bool { assignments[lab].map { !$0.isImplicit || $0.due != nil } ?? false }
 
     /// Nil if the class does not have the lab.
-    package func assignment(of lab: String) -> Assignment? { contains(lab) ? assignments[lab] ?? Assignment() : nil }
+    package func assignment(of lab: String) -> Assignment? { contains(lab) ? assignments[lab] : nil }
 
     package func isGraded(_ lab: String) -> Bool { assignment(of: lab)?.isGraded == true }
 
@@ -75,8 +70,7 @@ package struct Schedule: Sendable, Hashable {
 
     /// A lab's rules, or those that it would get if it were assigned.
     package func rules(for lab: Lab, courses: [Course]) -> Assignment {
-        assignments[lab.id]
-            ?? applyingDefaults(to: contains(lab.id) ? Assignment() : Assignment(homework: lab, courses: courses))
+        assignments[lab.id] ?? applyingDefaults(to: Assignment(homework: lab, courses: courses))
     }
 
     /// A person's cutoffs for a lab. An extension never shortens the time, and does not stack with extra days.
@@ -150,8 +144,6 @@ package struct Schedule: Sendable, Hashable {
         foreignLabs = try String.fetchSet(db, sql: "SELECT lab FROM private_lab").subtracting(uploadedLabs)
         let puzzleIDs = DataStore.puzzleIDs(inClass: "CAST(? AS BIGINT)")
         puzzles = try String.fetchSet(db, sql: puzzleIDs, arguments: [labClass.id])
-        let hidden = "SELECT lab FROM hidden_lab JOIN private_lab USING (lab) WHERE class = ?"
-        hiddenUnlessAssigned = packs == nil ? [] : try String.fetchSet(db, sql: hidden, arguments: [labClass.id])
         func rows(of table: String) throws -> [Row] {
             try Row.fetchAll(db, sql: "SELECT * FROM \(table) WHERE class = ?", arguments: [labClass.id])
         }
@@ -166,8 +158,11 @@ package struct Schedule: Sendable, Hashable {
             return values
         }
         for row in try rows(of: "assignment") {
-            assignments[try row.decode(String.self, forColumn: "lab")] = try Assignment(row)
+            let lab = try row.decode(String.self, forColumn: "lab")
+            assignments[lab] = try Assignment(row)
+            gradedSince[lab] = try row.decode(Int64.self, forColumn: "graded_since")
         }
+        begunLabs = try byPersonAndLab("begun_lab") { _ in true }.mapValues { Set($0.keys) }
         for row in try rows(of: "allowance") {
             allowances[try row.decode(PersonID.self, forColumn: "person")] = Allowance(
                 extraDays: try row.decode(forColumn: "extra_days"),

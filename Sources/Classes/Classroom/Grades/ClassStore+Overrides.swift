@@ -56,6 +56,17 @@ extension ClassStore {
         }
     }
 
+    /// Takes attempts out of their assignment, where they then only count if they are accepted.
+    package func setAside(_ attempts: [Int64], in classID: ClassID) throws(StoreError) {
+        try progress.write { db in
+            try db.execute(
+                sql:
+                    "UPDATE class_attempt SET origin = ? WHERE class = ? AND \(db.dialect.isOneOf("attempt", attempts))",
+                arguments: [AttemptOrigin.other.rawValue, classID])
+            try DataStore.recordGradeChange(in: classID, db)
+        }
+    }
+
     /// Lets other attempts earn all points again, although steps were given up in these.
     package func liftCaps(of attempts: [Int64], in classID: ClassID) throws(StoreError) {
         try progress.write { db in

@@ -60,9 +60,7 @@ extension ClassStore {
             JOIN class_attempt AS other ON other.attempt = own.attempt AND other.class <> own.class
             JOIN attempt ON attempt.id = own.attempt JOIN learner ON learner.id = attempt.learner
             JOIN member ON member.class = other.class AND member.person = learner.person AND role = 'learner'
-            JOIN class ON class.id = other.class AND (
-                has_all_labs AND attempt.lab NOT IN (\(DataStore.puzzleIDs(inClass: "class.id")))
-                OR EXISTS (SELECT 1 FROM assignment WHERE assignment.class = class.id AND assignment.lab = attempt.lab))
+            JOIN assignment ON assignment.class = other.class AND assignment.lab = attempt.lab
             WHERE own.class = ? AND (other.origin <> 'other' OR other.is_accepted)
             """
         return try progress.read { db in

@@ -49,12 +49,9 @@ extension ClassStore {
 
     /// Retires the earlier version, and records the ids.
     private static func prepare(for pack: UploadedPack, _ report: PackReport, clock: Int64, _ db: Database) throws {
-        var shown: [String] = []
         for earlier in try packs(where: "class = ? AND name = ? AND state = 'current'", [pack.classID, pack.name], db) {
-            shown += earlier.report?.labs ?? []
             try retire(earlier, keeping: report.labs, clock: clock, db)
         }
-        for lab in report.labs where pack.hidesLabs && !shown.contains(lab) { try hide(lab, in: pack.classID, db) }
         for item in PackItem.all(in: report) {
             try db.execute(
                 sql: "INSERT INTO pack_item (pack, kind, item, logic) VALUES (?, ?, ?, ?)",

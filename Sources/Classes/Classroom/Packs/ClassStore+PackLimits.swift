@@ -55,18 +55,8 @@ extension ClassStore {
     static func retire(_ pack: UploadedPack, keeping labs: [String], clock: Int64, _ db: Database) throws {
         try db.execute(sql: "UPDATE pack SET state = 'retired', retired = ? WHERE id = ?", arguments: [clock, pack.id])
         try DataStore.recordGradeChange(in: pack.classID, db)
-        let schedule: Schedule? = try labClass(id: pack.classID, db).map { try Schedule($0, db) }
-        for lab in pack.report?.labs ?? [] where !labs.contains(lab) {
-            if try !hasWork(on: lab, in: pack.classID, db) {
-                // Uploading the pack again must not expose an exam.
-                if schedule?.assignments[lab]?.isExam == true { try hide(lab, in: pack.classID, db) }
-                try db.execute(
-                    sql: "DELETE FROM assignment WHERE class = ? AND lab = ?", arguments: [pack.classID, lab])
-            } else if schedule?.contains(lab) == true {
-                try db.execute(
-                    sql: "INSERT INTO assignment (class, lab) VALUES (?, ?) ON CONFLICT DO NOTHING",
-                    arguments: [pack.classID, lab])
-            }
+        for lab in pack.report?.labs ?? [] where try !labs.contains(lab) && !hasWork(on: lab, in: pack.classID, db) {
+            try db.execute(sql: "DELETE FROM assignment WHERE class = ? AND lab = ?", arguments: [pack.classID, lab])
         }
     }
 

@@ -49,14 +49,11 @@ extension ClassStore {
 
     /// Stores a pack and queues it for its check. It takes the place of the class's last rejected upload.
     ///
-    /// - Parameters:
-    ///   - taught: The classes that the uploader is an instructor of.
-    ///   - hidesLabs: Whether the labs that are new to the class stay hidden until they are assigned.
+    /// - Parameter taught: The classes that the uploader is an instructor of.
     /// - Returns: Its id, or that of the current version if that has the same bytes.
     /// - Throws: `PlainError` if it is not a pack, and `StoreError.rejected` at one of the class's limits.
     package func addPack(
-        _ bytes: [UInt8], fileName: String, to classID: ClassID, taught: [ClassID], hidesLabs: Bool = false,
-        clock: Int64
+        _ bytes: [UInt8], fileName: String, to classID: ClassID, taught: [ClassID], clock: Int64
     ) throws -> Int64 {
         let (name, size): (String, Int) = try Self.unpacking.withLock { _ in
             let pack = try Pack(bytes: bytes, fileName: fileName)
@@ -75,12 +72,11 @@ extension ClassStore {
             let id = try Int64.fetchAll(
                 db,
                 sql: """
-                    INSERT INTO pack (class, name, file_name, digest, size, state, uploader_classes, uploaded, hides_labs)
-                    VALUES (?, ?, ?, ?, ?, 'receiving', ?, ?, ?) RETURNING id
+                    INSERT INTO pack (class, name, file_name, digest, size, state, uploader_classes, uploaded)
+                    VALUES (?, ?, ?, ?, ?, 'receiving', ?, ?) RETURNING id
                     """,
                 arguments: [
                     classID, name, fileName, digest, size, taught.map(String.init).joined(separator: " "), clock,
-                    hidesLabs,
                 ])
             return (id[0], true)
         }

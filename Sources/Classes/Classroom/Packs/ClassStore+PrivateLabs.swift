@@ -1,7 +1,7 @@
 import SQLDatabase
 package import Storage
 
-/// Uploaded labs are private: a class that includes all labs does not get other classes' uploads.
+/// Uploaded labs are private: no class gets the uploads of another.
 extension ClassStore {
     /// Makes labs available to all classes again, because the server itself now has labs with these ids.
     package func publish(_ labs: some Sequence<String>) throws(StoreError) {
@@ -21,23 +21,15 @@ extension ClassStore {
         }
     }
 
-    /// Whether another class has a pack with the lab, and does not hide it or treat it as an exam.
+    /// Whether another class has assigned the lab, other than as an exam whose solutions are withheld.
     package func isOpenElsewhere(lab: String, than classID: ClassID) throws(StoreError) -> Bool {
         let query = """
-            SELECT class.* FROM pack JOIN pack_item ON pack = pack.id JOIN class ON class.id = pack.class
-            WHERE kind = 'lab' AND item = ? AND state = 'current' AND pack.class <> ?
+            SELECT 1 FROM assignment WHERE lab = ? AND class <> ?
+                AND (NOT is_exam OR solutions = '\(Assignment.Solutions.open.rawValue)')
             """
         return try progress.read { db in
-            try Row.fetchAll(db, sql: query, arguments: [lab, classID]).map { try Schedule(LabClass($0), db) }
-                .contains {
-                    !$0.hides(lab) && ($0.assignments[lab].map { !$0.isExam || $0.solutions == .open } ?? true)
-                }
+            try Int.fetchOne(db, sql: query, arguments: [lab, classID]) != nil
         }
-    }
-
-    static func hide(_ lab: String, in classID: ClassID, _ db: Database) throws {
-        try db.execute(
-            sql: "INSERT INTO hidden_lab (class, lab) VALUES (?, ?) ON CONFLICT DO NOTHING", arguments: [classID, lab])
     }
 
     static func uploadedLabs(in classID: ClassID, _ db: Database) throws -> Set<String> {

@@ -36,7 +36,6 @@ package struct UploadedPack: Sendable, Hashable {
     let digest: String
     /// The classes that its uploader was an instructor of.
     let uploaderClasses: Set<ClassID>
-    let hidesLabs: Bool
 
     init(_ row: Row) throws {
         id = try row.decode(forColumn: "id")
@@ -48,7 +47,6 @@ package struct UploadedPack: Sendable, Hashable {
         uploaded = try row.decode(forColumn: "uploaded")
         digest = try row.decode(forColumn: "digest")
         isLegacy = try row.decode(forColumn: "is_legacy")
-        hidesLabs = try row.decode(forColumn: "hides_labs")
         let classes: String = try row.decode(forColumn: "uploader_classes")
         uploaderClasses = Set(classes.split(separator: " ").compactMap { ClassID($0) })
         let texts: [String?] = [try row.decode(forColumn: "progress"), try row.decode(forColumn: "report")]

@@ -48,7 +48,6 @@ extension ClassStore {
         return db.changesCount == 1
     }
 
-    /// A new class has only the labs that are linked, unless its first launch is a link to the whole catalogue.
     private static func labClass(
         for launch: Launch, from platform: Int64, adoptsDates: Bool, clock: Int64, _ db: Database
     ) throws
@@ -63,17 +62,16 @@ extension ClassStore {
         }
         let name: String = launch.contextTitle.flatMap(usableName) ?? "Untitled course"
         var labClass: LabClass = try addClass(named: name, admission: .closed, clock: clock, db)
-        labClass.hasAllLabs = launch.message == .resourceLink && launch.lab == nil && launch.course == nil
         labClass.adoptsDates = adoptsDates
         labClass.awaitsRules = try mayHaveLostRules(launch, from: platform, db)
         try db.execute(
             sql: """
-                UPDATE class SET has_all_labs = :all, adopts_dates = :dates, awaits_rules = :waits WHERE id = :class;
+                UPDATE class SET adopts_dates = :dates, awaits_rules = :waits WHERE id = :class;
                 INSERT INTO platform_context (class, platform, deployment, context)
                     VALUES (:class, :platform, :deployment, :context)
                 """,
             arguments: [
-                "all": labClass.hasAllLabs, "dates": adoptsDates, "class": labClass.id, "platform": platform,
+                "dates": adoptsDates, "class": labClass.id, "platform": platform,
                 "deployment": launch.deployment, "context": launch.contextID, "waits": labClass.awaitsRules,
             ])
         return labClass

@@ -61,7 +61,7 @@ package struct ClassGrader: Sendable {
                     cutoffs: schedule.cutoffs(of: id, for: person))
                 grade.isUnreleased = work.unreleasedLabs.contains(id)
                 try add(
-                    part, to: &grade, for: assignment, limit: schedule.attemptLimit(of: id), in: schedule, from: work,
+                    part, to: &grade, for: assignment, of: id, in: schedule, from: work,
                     now: now)
                 if grade.work != nil || grade.override != nil || !grade.omissions.isEmpty {
                     grades[person, default: [:]][id] = grade
@@ -80,17 +80,13 @@ package struct ClassGrader: Sendable {
     }
 
     private func add(
-        _ part: StoredWork.Part, to grade: inout LabGrade, for assignment: Assignment, limit: AttemptLimit?,
+        _ part: StoredWork.Part, to grade: inout LabGrade, for assignment: Assignment, of lab: String,
         in schedule: Schedule, from stored: StoredWork, now: Int64
     ) throws(StoreError) {
         var (help, candidates): (HelpTally, [(GradeCandidate, Cutoffs)]) = (HelpTally(), [])
         let untimed: Cutoffs = grade.cutoffs
-        // Giving up in an earlier term does not limit a learner who repeats the course.
-        let start: Int64 = assignment.opens ?? schedule.labClass.created
-        let isRecent = { (work: MemberAttempt) in work.isInClass || work.status.lastInput ?? .min >= start }
-        let caps: StepCaps? =
-            part.attempts.contains { $0.capsOthers && isRecent($0) }
-            ? try StepCaps(part.attempts.filter(isRecent), rules: rules) : nil
+        let caps = try StepCaps(part, of: lab, in: schedule, rules: rules)
+        let limit = schedule.attemptLimit(of: lab)
         // A file that an instructor has excluded may be somebody else's, so its help is ignored too.
         for upload in part.uploads where upload.decision != false {
             guard let result = upload.result, let best = result.attempts.first else { continue }
@@ -124,12 +120,14 @@ package struct ClassGrader: Sendable {
             guard work.isGradedWork else { continue }
             if let reason, !work.isAccepted {
                 if work.status.inputs > 0 { grade.omissions.append(.attempt(work.attempt.id, reason)) }
-            } else if let candidate = try candidate(
-                caps?.applied(to: work) ?? work, check: stored.checks[work.attempt.id])
-            {
-                if caps != nil {
-                    grade.cappedPoints = max(
-                        grade.cappedPoints, work.status.points - (candidate.history.last?.points ?? 0))
+                continue
+            }
+            let capped = try caps?.applied(to: work)
+            if let candidate = try candidate(capped?.work ?? work, check: stored.checks[work.attempt.id]) {
+                let lost = work.status.points - (candidate.history.last?.points ?? 0)
+                if let cause = capped?.cause, lost > grade.cappedPoints {
+                    grade.cappedPoints = lost
+                    grade.capCause = cause
                 }
                 if let verified = candidate.verifiedPoints, work.status.points > verified {
                     grade.omissions.append(.attempt(work.attempt.id, .modifiedCopy))

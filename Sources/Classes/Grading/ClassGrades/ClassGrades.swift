@@ -21,7 +21,7 @@ package struct ClassGrades: Sendable {
         package let grades: [String: LabGrade]
     }
 
-    /// A class with all labs only lists those that have work or a deadline, and the puzzles that it has assigned.
+    /// An implicit assignment is only listed if it has work or a deadline.
     package let labs: [Column]
     /// The learners, sorted by name.
     package let rows: [Row]
@@ -51,7 +51,7 @@ package struct ClassGrades: Sendable {
                 let member = row.member
                 return Gradebook.Row(
                     id: String(member.person.id), name: member.person.name, rosterKey: member.rosterKey,
-                    identifier: member.identifier, scores: scores)
+                    identifier: member.identifier, account: member.person.id, scores: scores)
             })
     }
 

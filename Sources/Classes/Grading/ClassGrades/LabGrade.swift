@@ -67,6 +67,19 @@ package struct LabGrade: Sendable, Hashable {
         }
     }
 
+    /// See `StepCaps`.
+    package enum CapCause: Sendable, Hashable {
+        case givingUp, help, practice
+
+        package var text: String {
+            switch self {
+            case .givingUp: "Earned after giving up in another attempt"
+            case .help: "Lost to help or wrong answers in another attempt"
+            case .practice: "Earned after the demo or practice"
+            }
+        }
+    }
+
     /// Nil if no work counts.
     package internal(set) var work: Work?
     package internal(set) var override: GradeOverride?
@@ -75,8 +88,9 @@ package struct LabGrade: Sendable, Hashable {
     package internal(set) var cutoffs: Cutoffs
     /// How many more of the lab's points the learner would have without a due date.
     package internal(set) var latePoints = 0
-    /// The points that an attempt has earned in steps that had been given up before; see `StepCaps`.
+    /// The points that an attempt has earned, but that do not count because of `capCause`.
     package internal(set) var cappedPoints = 0
+    package internal(set) var capCause: CapCause?
     /// The help taken in all attempts, modes and classes, including practice.
     package internal(set) var help = HelpCount()
     package internal(set) var omissions: [Omission] = []

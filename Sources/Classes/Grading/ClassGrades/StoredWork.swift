@@ -10,6 +10,8 @@ package struct StoredWork: Sendable {
         var attempts: [MemberAttempt] = []
         var uploads: [Upload] = []
         var demoOpened: Int64?
+        /// See `ClassStore.startPractice`.
+        var practiceStart: Int64?
     }
 
     /// Oldest first.
@@ -50,6 +52,9 @@ package struct StoredWork: Sendable {
         }
         for (person, views) in try classes.demoViews(in: classID, people: people) {
             for (lab, time) in views { parts[person]?[lab]?.demoOpened = time }
+        }
+        for (person, starts) in try classes.practiceStarts(in: classID, people: people) {
+            for (lab, time) in starts { parts[person]?[lab]?.practiceStart = time }
         }
     }
 

@@ -1,5 +1,6 @@
 import Classroom
 import DataFiles
+import Storage
 
 /// The points of learners, wherever they come from: a row for each learner, and a column for each lab.
 package struct Gradebook: Sendable {
@@ -32,6 +33,8 @@ package struct Gradebook: Sendable {
         package let name: String
         package var rosterKey: String?
         var identifier: String?
+        /// Nil unless the row is a member of a class.
+        var account: PersonID?
         package var uploader: Uploader?
         /// By lab; none for a lab without work.
         package var scores: [String: Score]
@@ -41,7 +44,7 @@ package struct Gradebook: Sendable {
         var isEmpty: Bool { scores.isEmpty && missed.isEmpty }
 
         var person: RosterMatching.Person {
-            .init(name: name, rosterKey: rosterKey, uploader: uploader, identifier: identifier)
+            .init(name: name, rosterKey: rosterKey, uploader: uploader, identifier: identifier, account: account)
         }
     }
 

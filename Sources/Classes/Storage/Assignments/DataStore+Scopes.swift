@@ -101,10 +101,7 @@ extension DataStore {
                 FROM class JOIN member ON member.class = class.id JOIN learner ON learner.person = member.person
                     JOIN attempt ON attempt.learner = learner.id
                 WHERE \(condition) AND \(hasNoClass)
-                    AND (attempt.lab IN (SELECT lab FROM assignment WHERE assignment.class = class.id)
-                        OR has_all_labs AND attempt.lab NOT IN (\(puzzleIDs(inClass: "class.id")))
-                        AND (attempt.lab NOT IN (SELECT lab FROM private_lab) OR attempt.lab IN (
-                            SELECT item FROM pack JOIN pack_item ON pack = pack.id WHERE pack.class = class.id)))
+                    AND attempt.lab IN (SELECT lab FROM assignment WHERE assignment.class = class.id)
                 """,
             arguments: [id])
     }

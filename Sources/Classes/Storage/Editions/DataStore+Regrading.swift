@@ -30,23 +30,27 @@ extension DataStore {
     /// Writes only the lines that differ.
     private static func replaceJournal(of saved: SavedAttempt, with journal: RegradedJournal, _ db: Database) throws {
         let rows: [Row] = try Row.fetchAll(
-            db, sql: "SELECT n, json, unchecked FROM line WHERE attempt = ? ORDER BY n", arguments: [saved.id])
+            db, sql: "SELECT n, json, unchecked, deduction FROM line WHERE attempt = ? ORDER BY n",
+            arguments: [saved.id])
         guard let stored = try attempt(id: saved.id, db), journal.isUpToDate(with: stored, lines: rows.count),
             journal.lines.count == journal.status.lines
         else {
             throw StoreError.changedElsewhere(lab: saved.header.lab)
         }
         for (row, line) in zip(rows, journal.lines) {
-            let old: (String, Int) = (try row.decode(atIndex: 1), try row.decode(atIndex: 2))
-            guard old != (line.json, line.uncheckedPoints) else { continue }
+            let old: (String, Int, Int) = try (row.decode(atIndex: 1), row.decode(atIndex: 2), row.decode(atIndex: 3))
+            guard old != (line.json, line.uncheckedPoints, line.deduction ?? 0) else { continue }
             try db.execute(
-                sql: "UPDATE line SET json = ?, unchecked = ? WHERE attempt = ? AND n = ?",
-                arguments: [line.json, line.uncheckedPoints, saved.id, try row.decode(Int.self, atIndex: 0)])
+                sql: "UPDATE line SET json = ?, unchecked = ?, deduction = ? WHERE attempt = ? AND n = ?",
+                arguments: [
+                    line.json, line.uncheckedPoints, line.deduction ?? 0, saved.id,
+                    try row.decode(Int.self, atIndex: 0),
+                ])
         }
         for (number, line) in zip(1..., journal.lines).dropFirst(rows.count) {
             try db.execute(
-                sql: "INSERT INTO line (attempt, n, json, unchecked) VALUES (?, ?, ?, ?)",
-                arguments: [saved.id, number, line.json, line.uncheckedPoints])
+                sql: "INSERT INTO line (attempt, n, json, unchecked, deduction) VALUES (?, ?, ?, ?, ?)",
+                arguments: [saved.id, number, line.json, line.uncheckedPoints, line.deduction ?? 0])
         }
         guard journal.lines.count < rows.count else { return }
         try db.execute(sql: "DELETE FROM line WHERE attempt = ? AND n > ?", arguments: [saved.id, journal.lines.count])

@@ -13,6 +13,8 @@ package struct RegradedJournal: Sendable, Codable {
     struct Line: Sendable, Codable {
         let json: String
         let uncheckedPoints: Int
+        /// Nil in the replays that earlier releases stored.
+        let deduction: Int?
     }
 
     /// The edition and the length of the journal that was replayed.
@@ -54,7 +56,10 @@ package struct RegradedJournal: Sendable, Codable {
                     ? session.currentVerdicts(after: effects, from: previous, known: verdicts) : []
                 let outcome = InputOutcome(session: session, effects: effects, verdicts: verdicts)
                 status.add(line, outcome)
-                lines.append(Line(json: session.journal.lastLineJSON ?? "", uncheckedPoints: outcome.uncheckedPoints))
+                lines.append(
+                    Line(
+                        json: session.journal.lastLineJSON ?? "", uncheckedPoints: outcome.uncheckedPoints,
+                        deduction: outcome.deduction))
             }
         } catch {
             if case .lab(.noCase) = error {

@@ -1,7 +1,7 @@
 package import LabFormat
 import SQLDatabase
 
-/// The store knows which labs are puzzles, because a class with all labs does not include them.
+/// The store knows which labs are puzzles, because their cases can be skipped without using up an attempt.
 extension DataStore {
     /// A query for the ids of all puzzles. Each has a row in `setting`, and an uploaded one has a row for each class.
     static let puzzleIDs = "SELECT value FROM setting WHERE name LIKE 'puzzle %'"

@@ -34,6 +34,7 @@ enum Schema {
         Migration(
             name: "one set of rules",
             sql: [verifications, legacyEditions, temporaryLinks, movedClosings].joined(separator: "\n")),
+        Migration(name: "assigned labs", sql: assignedLabs, backfill: keepAccessToLabs),
     ]
 }
 

@@ -23,6 +23,10 @@ extension AttemptStatus {
             update(tasks)
         }
         updateScore(line)
+        if let deduction = outcome?.deduction, deduction > currentStep.deductions?.last?.points ?? 0 {
+            let entry = Activity.Reached(clock: line.clock, points: deduction)
+            steps[current].deductions = (currentStep.deductions ?? []) + [entry]
+        }
         noteMistakes(line, outcome)
         // Tasks are not evaluated after a driver's commands, or when an upgrade adds its line.
         if !line.input.isExternal, !line.switchesBehaviour {

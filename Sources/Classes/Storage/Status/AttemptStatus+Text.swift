@@ -18,8 +18,10 @@ extension AttemptStatus {
         writer.add(steps.count)
         for step in steps {
             let ending: Int = (step.isPassed ? 1 : 0) + (step.gaveUp == nil ? 0 : 2)
-            writer.add(step.points, ending + (step.isHelpAfterPass == true ? 4 : 0))
+            let hasDeductions = step.deductions == nil ? 0 : 8
+            writer.add(step.points, ending + hasDeductions + (step.isHelpAfterPass == true ? 4 : 0))
             if let clock = step.gaveUp { writer.add(clock) }
+            if let deductions = step.deductions { writer.add(deductions) }
             writer.add(step.inputs, step.hints, step.hasSeenSolution ? 1 : 0)
             writer.add(step.seconds, Int64(step.revealed.count))
             for blank in step.revealed { writer.add(blank) }
@@ -66,6 +68,7 @@ extension AttemptStatus.Step {
         let flags: Int = reader.int()
         (isPassed, gaveUp) = (flags & 1 != 0, flags & 2 != 0 ? reader.number() : nil)
         isHelpAfterPass = flags & 4 != 0 ? true : nil
+        deductions = flags & 8 != 0 ? reader.history() : nil
         (inputs, hints) = (reader.int(), reader.int())
         (hasSeenSolution, seconds) = (reader.int() == 1, Int64(reader.int()))
         revealed = reader.list { $0.int() } ?? []

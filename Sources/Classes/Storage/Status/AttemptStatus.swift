@@ -18,6 +18,8 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
         var revealed: [Int] = []
         /// True if help was taken, but only after the step had passed; otherwise nil, as in the JSON of earlier releases.
         var isHelpAfterPass: Bool?
+        /// The step's `Session.deduction` after each input that raised it; nil if there is none.
+        package internal(set) var deductions: [Activity.Reached]?
         /// The tasks that have become true.
         package var tasks: [TaskTime] = []
 

@@ -8,10 +8,11 @@ extension DataStore {
     }
 
     private static func rebuiltStatus(of attempt: Int64, _ db: Database) throws -> AttemptStatus {
-        let query = "SELECT unchecked FROM line WHERE attempt = ? ORDER BY n"
+        let query = "SELECT unchecked, deduction FROM line WHERE attempt = ? ORDER BY n"
         var status = AttemptStatus()
-        for (line, unchecked) in try zip(lines(of: attempt, db), Int.fetchAll(db, sql: query, arguments: [attempt])) {
-            status.add(line, InputOutcome(uncheckedPoints: unchecked))
+        for (line, row) in try zip(lines(of: attempt, db), Row.fetchAll(db, sql: query, arguments: [attempt])) {
+            let outcome = try InputOutcome(uncheckedPoints: row.decode(atIndex: 0), deduction: row.decode(atIndex: 1))
+            status.add(line, outcome)
         }
         return status
     }

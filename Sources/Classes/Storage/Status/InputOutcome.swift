@@ -8,6 +8,8 @@ package struct InputOutcome: Sendable, Hashable, Codable {
     let tasks: TaskStates?
     /// The points that a check would add.
     let uncheckedPoints: Int
+    /// See `Session.deduction`.
+    let deduction: Int
     private(set) var mistakes: [MadeMistake]?
     private(set) var answers: [JudgedAnswer]?
 
@@ -20,12 +22,18 @@ package struct InputOutcome: Sendable, Hashable, Codable {
         // A free prediction holds from the start, which is no progress.
         tasks = TaskStates(ordered.filter { !$0.isOptional }.map { ($0.id, $0.part, $0.state != .fails) })
         uncheckedPoints = session.uncheckedPoints(given: verdicts)
+        deduction = session.deduction
         mistakes = session.mistakes(in: effects)
         answers = session.judgedAnswers(in: effects)
     }
 
-    /// Used to rebuild a status: the store keeps only the unchecked points with each line.
-    init(uncheckedPoints: Int) { (isError, tasks, self.uncheckedPoints) = (nil, nil, uncheckedPoints) }
+    /// Used to rebuild a status: the store keeps only these two values with each line.
+    init(uncheckedPoints: Int, deduction: Int) {
+        isError = nil
+        tasks = nil
+        self.uncheckedPoints = uncheckedPoints
+        self.deduction = deduction
+    }
 
     private static func isError(_ input: Input, _ effects: [Effect]) -> Bool? {
         switch input {

@@ -27,6 +27,9 @@ package struct StepScore: Sendable, Hashable {
 
     private func points(of checks: Checks) -> Int { checks.passed ? checks.secured : afterHelp(checks.best) }
 
+    /// The most that the step can still earn, if all of its parts together are worth `possible`.
+    func attainablePoints(of possible: Int) -> Int { max(points, afterHelp(possible)) }
+
     /// Deductions are subtracted first, then a revealed solution halves the rest, rounded down.
     private func afterHelp(_ points: Int) -> Int {
         let left = max(0, points - deductions)

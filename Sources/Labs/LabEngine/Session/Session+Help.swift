@@ -2,6 +2,17 @@ import LabFormat
 import LabShell
 
 extension Session {
+    /// The points that hints, the solution and wrong answers have put out of reach in the current step. Giving up
+    /// shows the solution, so it costs the same.
+    package var deduction: Int {
+        let record = records[current]
+        var score = record.score
+        if record.isGivenUp { score.revealSolution() }
+        let lost = zip(step.quizzes, record.quizzes).reduce(0) { $0 + $1.0.points - $1.1.value(of: $1.0.points) }
+        let maximum = points(ofStep: stepNumber).of
+        return max(maximum - score.attainablePoints(of: maximum - lost), 0)
+    }
+
     /// The step's next hint. Those of solved exercises come last.
     mutating func hint() -> [Effect] {
         let shown = records[current].hintsShown.count

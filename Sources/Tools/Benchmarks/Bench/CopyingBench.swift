@@ -15,6 +15,7 @@ extension Benchmark {
         defer { try? FileManager.default.removeItem(at: folder) }
         let classes = ClassStore(try DataStore(folder: folder))
         let labClass = try classes.addClass(named: "Bench", clock: 0)
+        try classes.assign([lab: Assignment()], to: labClass)
         try addSolvedAttempts(count, at: library.texts(of: lab), to: labClass, classes) { learner in
             let author = learner % learnersPerCopy == 1 ? learner - 1 : learner
             // Commands that differ only in their numbers would not be unusual.

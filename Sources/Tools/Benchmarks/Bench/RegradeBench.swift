@@ -15,6 +15,7 @@ extension Benchmark {
         defer { try? FileManager.default.removeItem(at: folder) }
         let classes = ClassStore(try DataStore(folder: folder))
         let (author, labClass) = (try classes.setUp(clock: 0).id, try classes.classes()[0])
+        try classes.assign([lab: Assignment()], to: labClass)
         let texts: LogicTexts = try library.texts(of: lab)
         let edition: LabEdition = try PlayableLab.edition(texts)
         try addAttempts(count, inEarlierEditionOf: texts, to: labClass, classes)

@@ -2,6 +2,7 @@ import Classroom
 import Grading
 import LabEngine
 import LabHosting
+import LabLibrary
 import SQLDatabase
 import Storage
 import StoreTestSupport
@@ -88,7 +89,7 @@ final class AssignedLab {
 
     /// Another class of the learner, which has all labs.
     func joinSecondClass() throws -> ClassID {
-        let other = try managed.classes.addClass(named: "Spring", clock: 0).id
+        let other = try managed.classes.addClass(named: "Spring", labs: managed.site.labs.library.ids()).id
         try managed.classes.set(.learner, of: learner.person.id, in: other, clock: 0)
         return other
     }

@@ -20,7 +20,7 @@ struct ExamTests {
     @Test func aHiddenPackStaysHiddenUntilItIsAssigned() async throws {
         try await site.upload(pack: ManagedSite.pack(), isHidden: true)
         try await lab.save(site.get(site.path("labs")), at: site.path("labs"), [:])
-        #expect(try site.labClass.hasAllLabs)
+        #expect(try site.schedule.hasAllLabs)
         for path in ["/", "/courses/mine", "/labs/mine/first", "/labs/mine/first?mode=demo", "/labs/mine/first?seed=1"]
         {
             #expect(try await !site.get(path, as: lab.learner).body.contains("Secret title"), "\(path)")

@@ -1,6 +1,8 @@
 import Classroom
 import HTTPTypes
 import Hummingbird
+import LabFormat
+import LabHosting
 import LabLibrary
 import NIOCore
 import Storage
@@ -27,17 +29,25 @@ extension ManagedSite {
     }
 
     /// Returns the upload's page once its check has ended, or else the refusal.
+    ///
+    /// - Parameter isHidden: Otherwise a class with all labs also gets those of the pack, apart from puzzles.
     @discardableResult
     func upload(pack: [UInt8], to other: ClassID? = nil, as user: User? = nil, isHidden: Bool = false) async throws
         -> Site.Answer
     {
-        let body = Multipart.body(
-            [("name=\"pack\"; filename=\"mine.labs\"", pack)] + (isHidden ? [("name=\"hide\"", Array("on".utf8))] : []))
+        let body = Multipart.body([("name=\"pack\"; filename=\"mine.labs\"", pack)])
         let headers = (user ?? instructor).headers.merging(["Content-Type": Multipart.contentType]) { $1 }
         let answer = try await site.send(
             .post, "/classes/\(other ?? classID)/packs", headers, RequestBody(buffer: ByteBuffer(bytes: body)))
         guard let page = answer.headers[.location] else { return answer }
         try await finishChecks()
+        let labClass = try #require(try classes.labClass(id: other ?? classID))
+        if !isHidden, try classes.schedule(of: labClass).hasAllLabs {
+            let uploaded = try site.labs.includingPacks(of: labClass).catalogue().labs.filter {
+                !$1.isPuzzle && site.labs.listedLab($0) == nil
+            }
+            try classes.assignImplicitly(Array(uploaded.keys), to: labClass.id)
+        }
         return try await get(page, as: user)
     }
 

@@ -10,6 +10,7 @@ struct AccessMiddleware: RouterMiddleware {
     let authenticator: Authenticator
 
     private static let notFound = SiteError(.notFound, "Page not found.")
+    private static let hiddenLab = SiteError(.notFound, "There is no such lab, or it has not been assigned yet.")
 
     func handle(
         _ request: Request, context: Context, next: (Request, Context) async throws -> Response
@@ -18,14 +19,18 @@ struct AccessMiddleware: RouterMiddleware {
         var context = context
         context.trustedProxies = authenticator.trustedProxies
         guard rule.audience != .anonymous else {
-            // The thumbnail of an uploaded lab is only for those who have the lab.
-            if let lab = context.labID, let account = try await authenticator.account(of: request, context) {
+            guard let lab = context.labID else { return try await next(request, context) }
+            // A thumbnail shows its lab's solved state.
+            if let account = try await authenticator.account(of: request, context) {
                 let grant = try await authenticator.grant(
                     for: visitor(account, request), account, lab: lab, classID: nil)
+                if grant.isHidden { throw Self.hiddenLab }
                 context.packs = grant.packs
                 if grant.access.hidesThumbnail(now: WallTime.now()) {
                     return ScenePicture.neutral.response(to: request, cacheControl: "no-store")
                 }
+            } else if await !authenticator.isPublic(lab) {
+                throw Self.hiddenLab
             }
             return try await next(request, context)
         }
@@ -40,6 +45,7 @@ struct AccessMiddleware: RouterMiddleware {
             }
             let grant = try await authenticator.grant(
                 for: context.visitor, context.account, lab: context.labID, classID: LabAddress.classID(in: request))
+            if grant.isHidden { throw Self.hiddenLab }
             context.knownVisitor?.access = grant.access
             (context.packs, context.classChoices) = (grant.packs, grant.choices)
         case .member(let role):

@@ -1,4 +1,5 @@
 import Classroom
+import LabHosting
 import Storage
 
 extension Authenticator {
@@ -8,6 +9,8 @@ extension Authenticator {
         var packs: [ClassPacks]
         /// See `SiteContext.classChoices`.
         var choices: [LabClass] = []
+        /// Whether the visitor must not learn anything about the lab.
+        var isHidden = false
     }
 
     /// Computes the visitor's access from cached schedules. Only a limit on attempts or time, or a lab that a
@@ -30,6 +33,9 @@ extension Authenticator {
         }
         if named == nil, candidates.count > 1 { grant.choices = candidates.reversed().map(\.labClass) }
         grant.access = LabAccess(of: visitor.person, lab: lab, in: named ?? candidates.last, classes: attended)
+        if grant.access.enrolment == nil {
+            grant.isHidden = await hides(lab, from: account, attending: attended)
+        }
         if let limited = grant.access.enrolment, limited.isLimited {
             grant.access.enrolment = try await withAttempts(limited, of: visitor.person, lab: lab)
         }
@@ -49,6 +55,19 @@ extension Authenticator {
             grant.packs += try await classes(account.memberships).filter { $0.hasUploaded(lab) }.packs
         }
         return grant
+    }
+
+    /// Whether a visitor without an account may see a lab.
+    func isPublic(_ lab: String) async -> Bool {
+        guard !isSingleUser, case .library(let labs) = services.host.source else { return true }
+        return await services.host.pages.run(for: "") { labs.isBundled(lab) }
+    }
+
+    /// Staff can open every lab, except the uploads of a class that they attend.
+    private func hides(_ lab: String, from account: Account, attending classes: [ScheduledClass]) async -> Bool {
+        let isStaff = account.person.isAdministrator || account.memberships.contains { $0.role > .learner }
+        if isStaff, !classes.contains(where: { $0.hasUploaded(lab) }) { return false }
+        return !classes.shows(lab, isBundled: await isPublic(lab), to: account.person.id)
     }
 }
 

@@ -40,7 +40,8 @@ package struct ServerAddress: Sendable {
         let proxy = publicURL ?? assumedProxy
         let urls: [SiteURL] = proxy.map { [$0] } ?? namedURLs(port: port) + own
         var lines: [String] = proxy == nil ? [] : ["Listening on \(own[0])"]
-        lines.append("Learners can join at \(urls.map(\.description).joined(separator: " or "))")
+        let path = (try? Self.joinPath(in: store)) ?? "/"
+        lines.append("Learners can join at \(urls.map { $0.absolute(path) }.joined(separator: " or "))")
         do {
             lines += try personalLinks(at: urls[0], store: store)
         } catch {
@@ -49,6 +50,12 @@ package struct ServerAddress: Sendable {
         if publicURL == nil, proxy != nil { lines.append("If your proxy has another address, set --public-url.") }
         let warning = urls[0].isSecure ? "" : "Connections to this server are not encrypted. "
         return lines + storage + [warning + "Press Ctrl-C to stop."]
+    }
+
+    /// It has the join code, unless the server has several classes or needs none.
+    private static func joinPath(in store: DataStore) throws -> String {
+        let active = try ClassStore(store).classes().filter { $0.ended == nil }
+        return active.count == 1 && active[0].admission == .code ? "\(JoinRoutes.path)/\(active[0].code)" : "/"
     }
 
     private func personalLinks(at url: SiteURL, store: DataStore) throws -> [String] {

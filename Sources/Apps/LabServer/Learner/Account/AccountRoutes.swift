@@ -147,23 +147,27 @@ struct AccountRoutes: Sendable {
 
 extension ClassStore {
     /// Renames a person at their own request. A learner keeps their roster entries, and cannot take the name of another
-    /// entry, even if that person has not joined. A learner without an entry can correct their name to match one.
+    /// entry, even if that person has not joined. A learner without an entry can correct their name to match one,
+    /// but a classmate who has that entry keeps it.
     func changeOwnName(of person: Person, to name: String) throws {
-        var matchedByName: [ClassID: Roster.Entry] = [:]
+        var kept: [(key: String, person: PersonID, classID: ClassID)] = []
         for classID in try memberships(of: person).filter({ $0.role == .learner }).map(\.labClass.id) {
             guard let index = try IndexedRoster.of(classID, in: self) else { continue }
-            let stored = try member(person.id, of: classID)
-            let key = stored?.rosterKey
-            let own: RosterMatch = index.matcher.match(
-                .init(name: person.name, rosterKey: key, identifier: stored?.identifier))
+            let learners = try members(of: classID).filter { $0.role == .learner }
+            let matches = Array(
+                zip(learners, RosterMatching(index.roster, members: learners, matcher: index.matcher).matches))
+            let own = matches.first { $0.0.person.id == person.id }?.1 ?? .missing
             let new: RosterMatch = index.nameMatcher.match(.init(name: LearnerName.normalized(name) ?? ""))
             let named: [Roster.Entry] = if case .ambiguous(let all) = new { all } else { new.entry.map { [$0] } ?? [] }
             if !named.isEmpty, own.entry.map({ !named.contains($0) }) ?? (own == .excluded) {
                 throw StoreError.rejected("The roster has somebody else with this name.")
             }
-            if own.entry?.key != key { matchedByName[classID] = own.entry }
+            for (learner, match) in matches {
+                guard let entry = match.entry, entry.key != learner.rosterKey else { continue }
+                if entry == own.entry || named.contains(entry) { kept.append((entry.key, learner.person.id, classID)) }
+            }
         }
-        for (classID, entry) in matchedByName { try setRosterKey(entry.key, of: person.id, in: classID) }
+        for match in kept { try setRosterKey(match.key, of: match.person, in: match.classID) }
         try progress.rename(person: person.id, to: name)
     }
 }

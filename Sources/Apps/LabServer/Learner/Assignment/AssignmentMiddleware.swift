@@ -1,6 +1,7 @@
 import Classroom
 import HTTPTypes
 import Hummingbird
+import LabEngine
 import LabFormat
 import LabHosting
 import Storage
@@ -51,6 +52,7 @@ struct AssignmentMiddleware: RouterMiddleware {
             guard isPage else { throw SiteError(.conflict, "You have not started this lab yet. Reload the page.") }
             return try await routes.page(address, context)
         }
+        if !isGraded { try await startPractice(of: address.lab, context, now: now) }
         let response = try await next(request, context)
         if address.mode == .demo, response.status.code < 400 {
             try await routes.services.query(for: visitor.person.learner) {
@@ -58,5 +60,16 @@ struct AssignmentMiddleware: RouterMiddleware {
             }
         }
         return response
+    }
+
+    private func startPractice(of id: String, _ context: Context, now: Int64) async throws {
+        let visitor = try context.visitor
+        let classIDs = visitor.access.classesLimitingPractice(now: now)
+        guard !classIDs.isEmpty else { return }
+        let isOpen = try await routes.services.query(for: visitor.person.learner) { classes in
+            let lab = try routes.labs.including(context.packs).edition(of: id).lab
+            return try classes.startPractice(of: lab, by: visitor.person, in: classIDs, clock: now)
+        }
+        guard isOpen else { throw SiteError(.forbidden, ClassStore.practiceRefusal) }
     }
 }

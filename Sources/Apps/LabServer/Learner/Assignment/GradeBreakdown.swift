@@ -59,10 +59,8 @@ package struct GradeBreakdown {
         if case let lost = grade.latePoints - work.latePoints, lost > 0 {
             rows.append(Self.row("Too late to count", note: counted(lost, "point"), "+ 0"))
         }
-        if grade.cappedPoints > 0 {
-            rows.append(
-                Self.row("Earned after giving up in another attempt", note: counted(grade.cappedPoints, "point"), "+ 0")
-            )
+        if let cause = grade.capCause {
+            rows.append(Self.row(cause.text, note: counted(grade.cappedPoints, "point"), "+ 0"))
         }
         rows += work.written.map(row(for:))
         if Double(work.possible) != grade.maximum, let scaled = grade.workPoints {

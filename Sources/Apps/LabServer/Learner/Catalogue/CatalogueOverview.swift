@@ -21,7 +21,7 @@ struct CatalogueOverview {
     let classes: [ClassSection]
     /// Whether the learner's classes have only the labs that they have chosen.
     var isLimitedToClasses: Bool {
-        let active: [LabClass] = classes.map(\.labClass).filter { $0.ended == nil }
+        let active = classes.filter { $0.labClass.ended == nil }
         return !active.isEmpty && !active.contains(where: \.hasAllLabs)
     }
     /// Whether the learner has not done any graded work yet.
@@ -36,11 +36,12 @@ struct CatalogueOverview {
 
     init(_ labs: LabProvider, visitor: Visitor) throws {
         let classes = visitor.isOwner ? [] : try ClassStore(labs.store).scheduledClasses(of: visitor.person)
-        try self.init(labs, person: visitor.person, classes: classes.filter { visitor.follows($0.membership) })
+        try self.init(labs, visitor: visitor, classes: classes.filter { visitor.follows($0.membership) })
     }
 
-    init(_ labs: LabProvider, person: Person, classes: [ScheduledClass]) throws {
-        let catalogue = labs.catalogue().hiding(classes.hiddenLabs)
+    init(_ labs: LabProvider, visitor: Visitor, classes: [ScheduledClass]) throws {
+        let person = visitor.person
+        let catalogue = visitor.isOwner ? labs.catalogue() : labs.catalogue().shown(to: person.id, in: classes)
         let (attempts, courses) = try labs.progress(of: person.learner, in: catalogue.courses)
         let started = attempts.filter { $0.attempt.header.isGraded && $0.inputs > 0 }
         let startedLabs = Set(started.map(\.attempt.header.lab))
@@ -166,5 +167,11 @@ struct CatalogueOverview {
         }
         guard summary.status.endedSteps < listed.steps else { return nil }
         return .resume(listed, step: summary.status.step, attempt: summary.attempt.id)
+    }
+}
+
+extension Catalogue {
+    fileprivate func shown(to person: PersonID, in classes: [ScheduledClass]) -> Catalogue {
+        hiding(Set(labs.keys.filter { !classes.shows($0, isBundled: bundledLabs.contains($0), to: person) }))
     }
 }

@@ -99,12 +99,12 @@ struct CataloguePage {
     private func section(_ section: ClassSection) -> Markup? {
         let (labClass, isOnlyClass) = (section.labClass, memberships.count == 1)
         let hasEnded = labClass.ended != nil
-        if labClass.hasAllLabs, section.labs.isEmpty, isOnlyClass, !hasEnded { return nil }
-        let hasOnlyDates = labClass.hasAllLabs && !hasEnded && section.labs.allSatisfy { $0.skill == nil }
+        if section.hasAllLabs, section.labs.isEmpty, isOnlyClass, !hasEnded { return nil }
+        let hasOnlyDates = section.hasAllLabs && !hasEnded && section.labs.allSatisfy { $0.skill == nil }
         let title = !isOnlyClass ? labClass.name : hasOnlyDates ? "Labs with a due date" : "Assigned labs"
         let overdue = section.labs.count(where: \.isOverdue)
         let hasDeadlines = !hasEnded && section.labs.contains { $0.assigned?.due != nil }
-        let empty = labClass.hasAllLabs ? "This class has all the labs below." : "No labs have been assigned yet."
+        let empty = section.hasAllLabs ? "This class has all the labs below." : "No labs have been assigned yet."
         return """
             <section class="course">
               <div class="course-head">
@@ -135,10 +135,14 @@ struct CataloguePage {
             \(startsWithPuzzles ? nil : puzzles)\(KeysPage.invitation(for: visitor))
             """
         guard isLimited else { return "\(startsWithPuzzles ? puzzles : nil)\(sections)" }
+        let hasAssignments = overview.classes.contains { !$0.labs.isEmpty }
+        let hasPractice = overview.labs.contains { $0.assigned == nil }
+        guard hasPractice || !overview.catalogue.courses.isEmpty else { return "" }
+        let note: Markup = " <span class=\"dim\">Open for practice. Only assigned labs are graded.</span>"
         return """
             \(puzzles)
-            <details class="library">
-              <summary><b>All labs</b> <span class="dim">Open for practice. Only assigned labs are graded.</span></summary>
+            <details class="library"\(if: !hasAssignments, " open")>
+              <summary><b>All labs</b>\(if: hasPractice, note)</summary>
               \(sections)
             </details>
             """

@@ -50,7 +50,8 @@ struct CheatSheetPage {
         let (classes, now): ([ScheduledClass], Int64) = (overview.scheduledClasses, WallTime.now())
         let access = LabAccess(of: visitor.person, lab: lab.id, in: classes.assigning(lab.id).last, classes: classes)
         if access.hasExam(now: now) { return "This lab is an exam, so its summary is not available yet." }
-        guard !lab.isDone, !access.offersSolutions(now: now) else { return nil }
+        let isOpen = access.offersSolutions(now: now) && access.classesLimitingPractice(now: now).isEmpty
+        guard !lab.isDone, !isOpen else { return nil }
         return "The summary appears when you finish this lab, or when its solutions are released."
     }
 }

@@ -8,6 +8,8 @@ import Storage
 /// The assignments of a class, with one learner's progress and grades in them.
 struct ClassSection {
     let labClass: LabClass
+    /// See `Schedule.hasAllLabs`.
+    let hasAllLabs: Bool
     /// The labs that the class has chosen or given a due date, earliest due date first.
     let labs: [ListedLab]
     /// All labs of the class, by id.
@@ -21,6 +23,7 @@ struct ClassSection {
         provider: LabProvider, now: Int64
     ) throws {
         labClass = scheduled.labClass
+        hasAllLabs = scheduled.schedule.hasAllLabs
         let (schedule, dates, catalogue) = (
             scheduled.schedule, ClassDate(timeZone: labClass.timeZone), provider.catalogue()
         )
@@ -34,7 +37,7 @@ struct ClassSection {
             let cutoffs: Cutoffs = grades[lab.id]?.cutoffs ?? schedule.cutoffs(of: lab.id, for: person.id)
             var assigned = ListedLab.Assigned(
                 rules, cutoffs: cutoffs, grade: rules.isGraded ? grades[lab.id] : nil, dates: dates, now: now)
-            assigned.isChosen = !schedule.hasAllLabs || source.isPuzzle || cutoffs.due != nil || rules.opens != nil
+            assigned.isChosen = !rules.isImplicit || cutoffs.due != nil || rules.opens != nil
             assigned.isOpen = assigned.isOpen && !scheduled.hasEnded
             assigned.hasClassEnded = scheduled.hasEnded
             lab.address.classID = scheduled.hasEnded || classes.assigning(lab.id).count > 1 ? labClass.id : nil

@@ -54,9 +54,10 @@ struct HomeRoutes: Sendable {
         to context: SiteContext, _ render: @escaping @Sendable (CatalogueOverview) throws -> Response
     ) async throws -> Response {
         let account = try context.account
-        let classes = try await authenticator.classes(account.memberships.filter(context.visitor.follows))
+        let visitor = try context.visitor
+        let classes = try await authenticator.classes(account.memberships.filter(visitor.follows))
         return try await host.render(for: account.person.learner) {
-            try render(CatalogueOverview(labs.including(classes.packs), person: account.person, classes: classes))
+            try render(CatalogueOverview(labs.including(classes.packs), visitor: visitor, classes: classes))
         }
     }
 }

@@ -20,7 +20,7 @@ extension ListedLab {
         let isSettled: Bool
         /// Whether the lab can be suggested as the next one to work on.
         var isOpen: Bool
-        /// False if the class only has the lab because it has all labs.
+        /// False for an implicit assignment without dates.
         var isChosen = true
         /// The dates of a class that has ended no longer apply.
         var hasClassEnded = false

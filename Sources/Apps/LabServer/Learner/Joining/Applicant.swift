@@ -29,6 +29,8 @@ struct Applicant: Sendable {
         var candidates: [Candidate] = []
         /// Whether several entries share a similar name, so that only an identifier tells them apart.
         var hasNamesakes = false
+        /// Whether somebody has joined under an entry with a similar name.
+        var hasJoined = false
     }
 
     enum Outcome: Sendable {
@@ -71,7 +73,13 @@ struct Applicant: Sendable {
             let numbered = (2...Self.maxCandidates).compactMap { LearnerName.normalized("\(base) \($0)") }
             return try add(names: [base] + numbered, rosterKey: entry.key, to: labClass, in: classes)
         }
-        guard choice == .notListed else { return .undecided(Self.question(about: offered, in: index)) }
+        guard choice == .notListed else {
+            var question = Self.question(about: offered, in: index)
+            question.hasJoined = person == nil && match.candidates.contains(where: taken.contains)
+            let isTaken = learners.contains { LearnerName.key($0.person.name) == LearnerName.key(name) }
+            if isTaken, offered.isEmpty, person == nil { throw Self.nameTaken(name, advice: "") }
+            return .undecided(question)
+        }
         return try add(names: [name], rosterKey: match.entry == nil ? nil : Roster.declined, to: labClass, in: classes)
     }
 

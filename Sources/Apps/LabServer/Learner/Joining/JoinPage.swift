@@ -79,6 +79,9 @@ struct JoinPage: Sendable {
         case .roster(_, let question):
             guard question.candidates.isEmpty else { return "Choose your name on the class roster." }
             if question.hasNamesakes { return "Several people on the class roster have this name." }
+            if question.hasJoined {
+                return "Somebody with a similar name has already joined. If that is you, open your personal link."
+            }
             return "\u{201C}\(text)\u{201D} is not on the class roster. Use the name in your learning platform."
         case .member: return "You have already joined this class."
         case .code where visitor != nil, .invitation where visitor != nil:
@@ -207,6 +210,7 @@ struct JoinPage: Sendable {
               <button name="\(field)" value="\(Applicant.Choice.notListedValue)">Join as \(text) anyway</button>
             </form>
             \(isUnknown ? nil : retry)
+            \(if: question.hasJoined, SecondAccount.offer(action: action, fields: "\(next.hiddenField)\(Markup.hidden("name", text))"))
             \(Self.hint("If you are not on the roster, your instructor can match you later."))
             """
     }

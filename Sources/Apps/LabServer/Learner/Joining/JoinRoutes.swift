@@ -184,7 +184,7 @@ struct JoinRoutes: Sendable {
         let host = services.host
         let markup = await host.render(for: "") { () -> String in
             guard case .library(let labs) = host.source else { return page.markup(Catalogue()) }
-            return page.markup(labs.catalogue())
+            return page.markup(authenticator.isSingleUser ? labs.catalogue() : labs.catalogue().bundled)
         }
         // The page can contain a join code next to text reflected from its URL.
         var response = Response.secretPage(markup)

@@ -14,6 +14,7 @@ struct LabMenu {
     private static let maxPuzzleAttempts = 10
 
     private var session: Session { page.live.session }
+    private var isPracticeLimited: Bool { !page.visitor.access.classesLimitingPractice(now: WallTime.now()).isEmpty }
 
     func markup() -> Markup {
         """
@@ -38,7 +39,8 @@ struct LabMenu {
     }
 
     private var labItems: Markup {
-        let modes = page.modes.filter { $0 != page.address.mode }.map(link)
+        let offersDemo = session.isFinished || !isPracticeLimited
+        let modes = page.modes.filter { $0 != page.address.mode && ($0.counts || offersDemo) }.map(link)
         return """
             <p><b translate="no">\(page.visitor.person.name)</b> <span class="dim">in \(page.address.mode.rawValue) mode</span></p>
             <ul role="list">\(links)</ul>
@@ -77,17 +79,19 @@ struct LabMenu {
     }
 
     private func link(to mode: Mode) -> Markup {
-        """
-        <li>
-          <a href="\(url: page.address.with(mode: mode).path())">\(capitalised(mode.rawValue)) mode <span
-            class="dim">\(capitalised(mode.summary))</span></a>
-        </li>
-        """
+        let note = !mode.counts && isPracticeLimited ? ClassStore.practiceWarning : capitalised(mode.summary)
+        return """
+            <li>
+              <a href="\(url: page.address.with(mode: mode).path())">\(capitalised(mode.rawValue)) mode <span
+                class="dim">\(note)</span></a>
+            </li>
+            """
     }
 
     /// Expands to a confirmation, which needs no script.
     private var restart: Markup {
         guard page.puzzle?.offersAnother != true else { return "" }
+        let isGraded = page.visitor.isGraded && session.journal.header.isGraded
         let consequence =
             session.plan.mode.counts
             ? "You will start at step 1 with 0 points and different values. You can resume this attempt from this menu."
@@ -96,6 +100,7 @@ struct LabMenu {
             <details id="restart">
               <summary>Start this lab over</summary>
               <p>Start a new attempt? \(consequence)</p>
+              \(if: isGraded, "<p>\(Assignment.restartWarning)</p>")
               \(page.form("<button name=\"do\" value=\"again\">Yes, start over</button>"))
             </details>
             """

@@ -28,7 +28,7 @@ struct PictureRoutes: Sendable {
     private func thumbnail(_ request: Request, _ context: SiteContext) async throws -> Response {
         let id = try LabAddress(request, context).lab
         let (found, isPublic) = try await host.pages.run(for: "") { () throws -> (Lab?, Bool) in
-            if let lab = labs.listedLab(id) { return (lab, true) }
+            if let lab = labs.listedLab(id) { return (lab, labs.isBundled(id)) }
             return (try labs.including(context.packs).listedLab(id), false)
         }
         guard let lab = found else { throw SiteError(.notFound, "There is no lab \"\(id)\".") }

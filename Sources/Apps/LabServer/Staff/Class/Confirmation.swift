@@ -14,19 +14,22 @@ package struct Confirmation {
     /// Where Cancel leads; by default to `action`.
     var back: String?
     package var isDangerous: Bool
+    /// False for a question whose answer leads to the actual confirmation.
+    let confirms: Bool
 
     package static let field = "confirmed"
 
     package init(
         title: String, details: Markup, button: String, action: String, fields: [(name: String, value: String)] = [],
-        back: String? = nil, isDangerous: Bool = true
+        back: String? = nil, isDangerous: Bool = true, confirms: Bool = true
     ) {
         (self.title, self.details, self.button, self.action) = (title, details, button, action)
         (self.fields, self.back, self.isDangerous) = (fields, back, isDangerous)
+        self.confirms = confirms
     }
 
     package var markup: Markup {
-        let hidden: [Markup] = (fields + [(Self.field, "1")]).map { .hidden($0.name, $0.value) }
+        let hidden: [Markup] = (fields + (confirms ? [(Self.field, "1")] : [])).map { .hidden($0.name, $0.value) }
         return """
             <form class="confirmation card" method="post" action="\(url: action)">
               <h1>\(title)</h1>

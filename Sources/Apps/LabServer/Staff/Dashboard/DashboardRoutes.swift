@@ -43,8 +43,9 @@ struct DashboardRoutes: Sendable {
                 .page(title, script: LiveRegion.script, live.markup(content(live)))
         }
         let learners = try classes.learners(of: labClass.id)
-        guard !learners.isEmpty else { return page("Live") { "\(joining.welcome())\(Self.footer($0))" } }
         let schedule = try classes.schedule(of: labClass)
+        guard !schedule.labs.isEmpty else { return page("Live") { _ in Self.noLabs(membership) } }
+        guard !learners.isEmpty else { return page("Live") { "\(joining.welcome())\(Self.footer($0))" } }
         let labs = try labs.including(schedule.packs.map { [$0] } ?? [])
         let chooser = LabChooser(
             catalogue: labs.catalogue(), schedule: schedule,
@@ -82,7 +83,12 @@ struct DashboardRoutes: Sendable {
         let remedy: Markup =
             membership.role >= .instructor
             ? "<a class=\"button main\" href=\"\(url: path)\">Choose labs</a>" : "An instructor can choose them."
-        return
-            "<section class=\"card welcome\" id=\"no-labs\"><h1>This class has no labs</h1><p>\(remedy)</p></section>"
+        return """
+            <section class="card welcome" id="no-labs">
+              <h1>This class has no labs yet</h1>
+              <p>Only the labs that are assigned appear here and in the grades.</p>
+              <p>\(remedy)</p>
+            </section>
+            """
     }
 }

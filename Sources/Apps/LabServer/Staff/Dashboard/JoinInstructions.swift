@@ -13,11 +13,10 @@ struct JoinInstructions {
 
     func welcome() -> Markup {
         let roster: Markup = "<a class=\"button\" href=\"\(url: address.path("people"))\">Upload a roster</a>"
-        let labs: Markup = "<a class=\"button\" href=\"\(url: address.path("labs"))\">Choose labs and due dates</a>"
         let buttons: Markup = """
             <p class="buttons">
               <a class="button main" href="\(url: address.path("projector"))">Show on the projector</a>
-              \(if: membership.role >= .instructor, "\(labs)\(roster)")
+              \(if: membership.role >= .instructor, roster)
             </p>
             """
         let invitation: Markup = "<p>Give your learners the address and the code. They appear here as they join.</p>"

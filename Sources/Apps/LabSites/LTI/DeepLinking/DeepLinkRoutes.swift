@@ -35,7 +35,7 @@ struct DeepLinkRoutes: Sendable {
     private func page(for selection: LabSelection, _ classes: ClassStore) throws -> LabPickerPage {
         let packs: [ClassPacks] = try classes.schedule(of: selection.labClass).packs.map { [$0] } ?? []
         return LabPickerPage(
-            selection: selection, catalogue: try labs.including(packs).catalogue(), publicLabs: labs.catalogue())
+            selection: selection, catalogue: try labs.including(packs).catalogue())
     }
 
     private func complete(_ fields: FormFields, _ classes: ClassStore, _ context: SiteContext) throws -> Response {

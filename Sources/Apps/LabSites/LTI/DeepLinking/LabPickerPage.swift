@@ -11,8 +11,6 @@ import Wording
 struct LabPickerPage {
     let selection: LabSelection
     let catalogue: Catalogue
-    /// The server's own labs. The thumbnail of an uploaded lab needs a session, which a frame does not have.
-    let publicLabs: Catalogue
 
     private var isMultiple: Bool { selection.request.acceptsMultiple }
 
@@ -72,8 +70,9 @@ struct LabPickerPage {
     }
 
     private func row(_ lab: ListedLab) -> Markup {
+        // Other thumbnails need a session, which a frame does not have.
         let picture: Markup =
-            publicLabs.labs[lab.id] == nil
+            !catalogue.bundledLabs.contains(lab.id)
             ? Logo.picture : "<img src=\"\(url: lab.thumbnailPath)\" alt=\"\" loading=\"lazy\">"
         return """
             <li><label>

@@ -58,7 +58,7 @@ struct ExportCorrection {
         guard key == Roster.nobody || platform.plan.roster.entry(key: key) != nil else {
             return .refused("Choose somebody from the export.")
         }
-        try classes.setRosterKey(key, of: id, in: classID)
+        try classes.chooseRosterKey(key, for: id, in: classID)
         return .changed(section: "names")
     }
 

@@ -14,8 +14,7 @@ struct MatchList {
 
     var markup: Markup {
         let learners = platform.learners.filter(\.hasWork)
-        let shared = Set(platform.plan.combined.map(\.entry))
-        let rows = learners.map { (learner: $0, remark: remark(on: $0, shared: shared)) }
+        let rows = learners.map { (learner: $0, remark: remark(on: $0)) }
         let (open, settled) = (rows.filter { $0.remark != nil }, rows.filter { $0.remark == nil })
         let matched = learners.count { $0.match.entry?.identifiers.isEmpty == false }
         let tag: Markup = """
@@ -36,15 +35,15 @@ struct MatchList {
     }
 
     /// Nil if there is nothing to check.
-    private func remark(on learner: ClassImport.Learner, shared: Set<Roster.Entry>) -> Markup? {
+    private func remark(on learner: ClassImport.Learner) -> Markup? {
         let match: RosterMatch = learner.match
         if match == .dropped { return "<span class=\"tag warn\">No longer on the roster: left out</span>" }
+        if case .taken = match { return "<span class=\"tag warn\">Second account: left out</span>" }
         guard let entry = match.entry else {
             return match == .excluded
                 ? "<span class=\"tag\">Left out</span>" : "<span class=\"tag warn\">No match: left out</span>"
         }
         if entry.identifiers.isEmpty { return "<span class=\"tag warn\">Left out: the export has no ID</span>" }
-        if shared.contains(entry) { return "<span class=\"tag warn\">Matched twice: the best points count</span>" }
         if case .folded = match { return "<span class=\"tag\">Similar name</span>" }
         if case .chosen = match, !entry.hasName(learner.person.name) {
             return "<span class=\"tag\">Different name</span>"

@@ -39,6 +39,7 @@ struct SettingsForm {
         StoredValues([
             ("name", labClass.name), ("time-zone", labClass.timeZone), ("admission", labClass.admission.rawValue),
             ("home-work", labClass.countsHomeWork ? "on" : nil),
+            ("hide-bundled", labClass.hidesBundledLabs ? "on" : nil),
         ])
     }
 
@@ -52,7 +53,10 @@ struct SettingsForm {
         change.schedule.labClass.countsHomeWork = request.fields["home-work"] != nil
         let reason: String = zone == labClass.timeZone ? "The setting for work from home changed" : "Settings changed"
         return try change.save(reason: reason, from: path, on: .settings) {
-            try classes.changeClass(labClass.id) { ($0.name, $0.timeZone, $0.admission) = (name, zone, admission) }
+            try classes.changeClass(labClass.id) {
+                ($0.name, $0.timeZone, $0.admission) = (name, zone, admission)
+                $0.hidesBundledLabs = request.fields["hide-bundled"] != nil
+            }
         } ?? .seeOther(path, notice: Change.settings)
     }
 

@@ -26,6 +26,7 @@ struct SettingsPage {
         let zone: String? = sent?["time-zone"].flatMap { TimeZoneChoice.isValid($0) ? $0 : nil }
         let admission: String = sent?["admission"] ?? labClass.admission.rawValue
         let countsHomeWork: Bool = sent.map { $0["home-work"] != nil } ?? labClass.countsHomeWork
+        let hidesBundled = sent.map { $0["hide-bundled"] != nil } ?? labClass.hidesBundledLabs
         let admissions: [Markup] = [LabClass.Admission.code, .open, .closed].map {
             choice($0, isChecked: $0.rawValue == admission)
         }
@@ -41,6 +42,11 @@ struct SettingsPage {
                 <span class="dim" id="zone-note">Due dates are shown in this time zone. Changing it does not move them.</span>
               </div>
               <fieldset><legend>Who can join</legend>\(admissions)</fieldset>
+              <fieldset><legend>Practice</legend>
+                <label class="choice"><input type="checkbox" name="hide-bundled"\(if: hidesBundled, " checked")>
+                  <span>Show only assigned labs<span class="dim">Learners cannot practise the other bundled labs.</span></span>
+                </label>
+              </fieldset>
               <fieldset><legend>Uploaded submissions</legend>
                 <label class="choice"><input type="checkbox" name="home-work"\(if: countsHomeWork, " checked")>
                   <span>Count work from home<span class="dim">It was not started in this class, so learners

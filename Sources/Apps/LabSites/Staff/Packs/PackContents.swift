@@ -33,7 +33,7 @@ struct PackContents {
         let title = request.catalogue.title(ofLab: lab.id)
         let origin: String = report.labs.contains(lab.id) ? "" : ", from this server"
         return """
-            <li><b>\(title)</b>\(if: !schedule.contains(lab.id), "<span class=\"tag\">\(schedule.hides(lab.id) ? "Hidden" : "Not assigned")</span>")
+            <li><b>\(title)</b>\(if: !schedule.contains(lab.id), "<span class=\"tag\">Not assigned</span>")
               <span class="dim">\(lab.minutes) min, \(counted(lab.classPoints, "point"))\(origin)</span>
               <a href="\(url: request.address.rules(of: lab.id))">Rules<span class="visually-hidden"> of \(title)</span></a>
               \(link("Try", title, to: LabAddress(lab, in: nil).path()))</li>

@@ -9,14 +9,12 @@ import Wording
 /// The forms for uploading and removing a pack.
 enum PackForm {
     static let limit = UploadLimit(bytes: PackLimits.maxBytes)
-    static let hideField = "hide"
 
     static func upload(_ label: String, to address: ClassAddress, style: String = "", hint: Markup? = nil) -> Markup {
         """
         <form class="file-form" method="post" action="\(url: address.path("packs"))" enctype="multipart/form-data">
           <label class="field"><span>\(label)</span><input type="file" name="pack" required\(limit.attributes)></label>
           <button\(class: style)>Upload</button>
-          <label class="choice"><input type="checkbox" name="\(hideField)" checked>Hide new labs until I assign them</label>
           \(hint.map { "<p class=\"dim\">\($0)</p>" })
         </form>
         """

@@ -111,9 +111,7 @@ struct PackPage {
             "It passed lint\(report.tests > 0 ? " and \(counted(report.tests, "test"))" : "")\(warnings).",
             isChosen
                 ? "Learners can start now."
-                : report.labs.contains(where: schedule.hides)
-                    ? "Learners cannot see its new labs until you assign them. For an exam, set its rules first."
-                    : "Until you assign its labs, they are open for practice only.",
+                : "Learners cannot see its new labs until you assign them. For an exam, set its rules first.",
         ]
         if !others.isEmpty { facts.append("Work on earlier versions is kept.") }
         let dropped: [String] = (others.first?.report?.labs ?? []).filter { !report.labs.contains($0) }

@@ -94,7 +94,7 @@ struct PackRoutes: Sendable {
             return try request.classes.addPack(
                 file.bytes, fileName: file.name,
                 to: request.labClass.id, taught: taught.map(\.labClass.id),
-                hidesLabs: form.fields[PackForm.hideField] != nil, clock: request.now)
+                clock: request.now)
         } catch let error as PlainError {
             throw SiteError(.badRequest, error.message)
         } catch StoreError.rejected(let message) {

@@ -55,6 +55,7 @@ struct ImportPlanText {
             switch person.match {
             case .missing, .dropped: missing.append(label(person.row))
             case .suggested(let entry): missing.append("\(label(person.row)), perhaps \(entry.label)")
+            case .taken(let entry): missing.append("\(label(person.row)), a second account of \(entry.label)")
             case .ambiguous: ambiguous.append(label(person.row))
             case .chosen, .exact, .folded, .uploader, .excluded: continue
             }

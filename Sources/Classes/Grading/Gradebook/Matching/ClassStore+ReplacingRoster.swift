@@ -22,6 +22,18 @@ extension ClassStore {
         }
     }
 
+    /// Saves the staff's choice of a member's entry, which another account then loses.
+    package func chooseRosterKey(_ key: String?, for person: PersonID, in classID: ClassID) throws {
+        try progress.transaction {
+            if let key, ![Roster.nobody, Roster.declined].contains(key) {
+                for holder in try members(of: classID) where holder.rosterKey == key {
+                    try setRosterKey(nil, of: holder.person.id, in: classID)
+                }
+            }
+            try setRosterKey(key, of: person, in: classID)
+        }
+    }
+
     func exportedPeople(in classID: ClassID) throws(StoreError) -> Set<PersonID> {
         Set(try exportedGrades(in: classID).map(\.person))
     }

@@ -1,3 +1,4 @@
+import Storage
 import Synchronization
 
 /// Matches people to a roster. It keeps its indexes, so asking for one person at a time is as fast as asking for all.
@@ -34,6 +35,7 @@ package final class RosterMatcher: Sendable {
 
     private static func matches(of people: [Person], in roster: Roster, _ index: NameIndex) -> [RosterMatch] {
         var matches = people.map { Self.match($0, in: roster, index) }
+        keepOneAccountPerEntry(in: &matches, of: people)
         let taken = Set(matches.compactMap(\.entry))
         let isTaken: (Int) -> Bool = { taken.contains(roster.entries[$0]) }
         for number in people.indices where matches[number] == .missing {
@@ -48,6 +50,19 @@ package final class RosterMatcher: Sendable {
             }
         }
         return matches
+    }
+
+    /// An entry belongs to the account that has its key, or else to the oldest one that fits it.
+    private static func keepOneAccountPerEntry(in matches: inout [RosterMatch], of people: [Person]) {
+        let claims = people.indices.compactMap { index -> (rank: (Int, PersonID), index: Int, entry: Roster.Entry)? in
+            guard let account = people[index].account, let entry = matches[index].entry else { return nil }
+            let hasKey = people[index].rosterKey != nil && matches[index] == .chosen(entry)
+            return ((hasKey ? 0 : 1, account), index, entry)
+        }
+        var owned: Set<Roster.Entry> = []
+        for claim in claims.sorted(by: { $0.rank < $1.rank }) where !owned.insert(claim.entry).inserted {
+            matches[claim.index] = .taken(claim.entry)
+        }
     }
 
     /// A name on the roster wins over the uploader, so that handing in a classmate's file earns nothing.

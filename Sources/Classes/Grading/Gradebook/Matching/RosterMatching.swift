@@ -1,5 +1,5 @@
 package import Classroom
-import Storage
+package import Storage
 
 /// The result of matching a person to a roster.
 package enum RosterMatch: Sendable, Hashable {
@@ -19,12 +19,14 @@ package enum RosterMatch: Sendable, Hashable {
     case excluded
     /// The person's entry is no longer on the roster. An entry with their name may be a namesake's.
     case dropped
+    /// The person fits this entry, but it belongs to another account of the class.
+    case taken(Roster.Entry)
 
     /// Nil unless the match is certain enough for a grade.
     package var entry: Roster.Entry? {
         switch self {
         case .chosen(let entry), .exact(let entry), .folded(let entry), .uploader(let entry): entry
-        case .ambiguous, .suggested, .missing, .excluded, .dropped: nil
+        case .ambiguous, .suggested, .missing, .excluded, .dropped, .taken: nil
         }
     }
 
@@ -32,13 +34,14 @@ package enum RosterMatch: Sendable, Hashable {
     package var candidates: [Roster.Entry] {
         switch self {
         case .ambiguous(let entries): entries
-        case .suggested(let entry): [entry]
+        case .suggested(let entry), .taken(let entry): [entry]
         case .chosen, .exact, .folded, .uploader, .missing, .excluded, .dropped: []
         }
     }
 }
 
-/// Matches people to the entries of a roster, in linear time. Several people may match one entry.
+/// Matches people to the entries of a roster, in linear time. Several files may match one entry, but only
+/// one account.
 package struct RosterMatching: Sendable {
     package struct Person: Sendable {
         let name: String
@@ -47,8 +50,15 @@ package struct RosterMatching: Sendable {
         /// See `Member.identifier`.
         let identifier: String?
 
-        package init(name: String, rosterKey: String? = nil, uploader: Uploader? = nil, identifier: String? = nil) {
+        /// Nil unless the person is a member of a class.
+        let account: PersonID?
+
+        package init(
+            name: String, rosterKey: String? = nil, uploader: Uploader? = nil, identifier: String? = nil,
+            account: PersonID? = nil
+        ) {
             self.identifier = identifier
+            self.account = account
             (self.name, self.rosterKey, self.uploader) = (name, rosterKey, uploader)
         }
     }
@@ -60,7 +70,7 @@ package struct RosterMatching: Sendable {
 
     package init(_ roster: Roster, members: [Member], matcher: RosterMatcher? = nil) {
         let people: [Person] = members.map {
-            Person(name: $0.person.name, rosterKey: $0.rosterKey, identifier: $0.identifier)
+            Person(name: $0.person.name, rosterKey: $0.rosterKey, identifier: $0.identifier, account: $0.person.id)
         }
         self.init(roster, people: people, matcher: matcher)
     }

@@ -34,6 +34,8 @@ enum ColumnTitle {
         .fullName: ["student", "name", "full name", "learner", "vollständiger name"],
         .identifier: [
             "id", "sis user id", "sis login id", "integration id", "id number", "student id", "username", "login",
+            "netid", "net id", "user id", "userid", "user name", "login id", "campus id", "student number",
+            "matrikelnummer",
             "email", "e-mail", "email address", "e-mail address", "id-nummer", "anmeldename", "e-mail-adresse",
             "numéro d'identification", "nom d'utilisateur", "adresse de courriel", "número de id", "nombre de usuario",
             "dirección de correo", "dirección email", "codice identificativo", "indirizzo email", "gebruikersnaam",

@@ -1,4 +1,5 @@
 import Classroom
+import LabLibrary
 import SQLDatabase
 import Storage
 
@@ -10,6 +11,9 @@ enum Campus {
     /// Learners per transaction. The server is running, and would report long ones as blocked writes.
     private static let batchSize = 250
 
+    /// The bundled labs without the puzzles.
+    static let allLabs: [String] = LabsFolder.bundled.ids().filter { !$0.hasPrefix("puzzles/") }
+
     /// The store's first class gets the first size.
     ///
     /// - Returns: The id and the instructor of each class.
@@ -20,6 +24,7 @@ enum Campus {
         for (index, size) in sizes.enumerated() {
             let existing: LabClass? = index == 0 ? try classes.classes().first : nil
             let id: ClassID = try (existing ?? classes.addClass(named: "Class \(index + 1)", clock: clock)).id
+            try classes.assignImplicitly(allLabs, to: id)
             let instructor: Person = try store.write {
                 try add("Instructor \(index + 1)", as: .instructor, to: id, clock: clock, $0)
             }

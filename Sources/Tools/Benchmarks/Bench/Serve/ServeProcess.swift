@@ -45,7 +45,17 @@ final class ServeProcess: Sendable {
         }
         port = greeting.firstMatch(of: /127\.0\.0\.1:(\d+)/).flatMap { Int($0.1) } ?? 0
         instructorLink = greeting.firstMatch(of: /Instructor: \S+(\/me\/\S+)/).map { String($0.1) }
-        labClass = instructorLink == nil ? nil : try ClassStore(DataStore(reading: store.location)).classes().first
+        labClass = instructorLink == nil ? nil : try Self.openFirstClass(in: store)
+    }
+
+    /// Gives a new class all labs and open admission, as in the earlier versions that it is compared with.
+    private static func openFirstClass(in store: BenchStore) throws -> LabClass? {
+        let first = try ClassStore(DataStore(reading: store.location)).classes().first
+        guard let first, first.admission == .code else { return first }
+        let classes = ClassStore(try store.open())
+        try classes.changeClass(first.id) { $0.admission = .open }
+        try classes.assignImplicitly(Campus.allLabs, to: first.id)
+        return try classes.labClass(id: first.id)
     }
 
     private static func version(of program: URL) throws -> String {

@@ -19,7 +19,7 @@ struct ExamExposure {
 
     /// Nil if only this class can open the lab.
     static func outsideAccess(to lab: String, _ request: ClassRequest) throws -> String? {
-        guard try request.classes.isPrivate(lab: lab) else {
+        if request.catalogue.bundledLabs.contains(lab) {
             return "Anybody in another class on this server can open this lab and its solutions."
         }
         return try request.classes.isOpenElsewhere(lab: lab, than: request.labClass.id)
@@ -30,7 +30,9 @@ struct ExamExposure {
         let title = "\u{201C}\(request.catalogue.title(ofLab: lab))\u{201D}"
         let before: Assignment? = old.assignments[lab].flatMap { $0.isExam ? $0 : nil }
         guard let after = new.assignments[lab], after.isExam else {
-            if new.hides(lab) { return ["\(title) will no longer be an exam, and its rules will be deleted."] }
+            if !new.contains(lab), !request.catalogue.bundledLabs.contains(lab) {
+                return ["\(title) will no longer be an exam, and its rules will be deleted."]
+            }
             let access: String = offersSolutions(lab, in: new) ? "the lab and its solutions" : "the lab"
             return ["\(title) will no longer be an exam. Learners will be able to open \(access)."]
         }

@@ -57,15 +57,16 @@ struct LabsForm {
                 owners[lab] = group
             }
         }
-        change.schedule.labClass.hasAllLabs = catalogue.labs.allSatisfy { id, lab in
-            labs[id] != nil || lab.isPuzzle || change.old.hiddenUnlessAssigned.contains(id)
-        }
         // The form does not show a lab whose file has errors at the moment, or whose pack has been removed.
         for (id, lab) in catalogue.labs {
             change.schedule.assignments[id] = try labs[id].map { try assignment(of: lab, due: $0, in: change.schedule) }
             guard let owner = owners[id] else { continue }
             change.schedule.assignments[id]?.course =
                 owner.field == groups.listing(id).first?.field ? nil : owner.course
+        }
+        if change.old.assignments.contains(where: { $1.isImplicit && change.schedule.assignments[$0] == nil }) {
+            // Removing a lab from a class with all labs chooses the others.
+            for lab in change.schedule.labs { change.schedule.assignments[lab]?.isImplicit = false }
         }
         let deleted = catalogue.orderedLabs.filter { deadlines[$0] != nil && labs[$0] == nil }
         if !deleted.isEmpty, request.fields["preview"] != nil {
@@ -79,11 +80,7 @@ struct LabsForm {
 
     /// A lab that is new to the class becomes Homework. The others keep their rules.
     private func assignment(of lab: Lab, due: Int64?, in schedule: Schedule) throws -> Assignment {
-        // In a class with all labs, those that still have no due date stay as open as they were.
-        let isUntouched: Bool =
-            request.labClass.hasAllLabs && schedule.hasAllLabs && due == nil && !schedule.hides(lab.id) && !lab.isPuzzle
-        let initial = isUntouched ? Assignment() : Assignment(homework: lab, courses: request.catalogue.courses)
-        var rules: Assignment = schedule.assignments[lab.id] ?? schedule.applyingDefaults(to: initial)
+        var rules = schedule.rules(for: lab, courses: request.catalogue.courses)
         guard due != rules.due else { return rules }
         let old: Assignment = rules
         let skipped = rules.moveDue(to: due, in: request.dates, now: request.now)

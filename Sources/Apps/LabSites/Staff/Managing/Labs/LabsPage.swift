@@ -29,10 +29,7 @@ struct LabsPage {
             request.catalogue.labs[$0]?.isPuzzle != true || schedule.contains($0)
         }
         let extensions: Int = schedule.extensions.values.reduce(0) { $0 + $1.count }
-        let selection: String =
-            schedule.hasAllLabs
-            ? "All labs, including those added later"
-            : "\(labs.count(where: schedule.contains)) of \(counted(labs.count, "lab"))"
+        let selection = "\(labs.count(where: schedule.contains)) of \(counted(labs.count, "lab"))"
         let minutes = labs.filter(schedule.contains).reduce(0) { $0 + (request.catalogue.labs[$1]?.minutes ?? 0) }
         let form: Markup = """
             <form class="stack" id="labs" method="post" action="\(url: request.address.path("labs"))"><fieldset class="whole-form"\(request.disabledAfterEnd)>
@@ -61,12 +58,9 @@ struct LabsPage {
     private func table(_ group: LabGroup) -> Markup {
         let field = DeadlineField.markup(
             name: group.field, value: sent?[group.field] ?? "", label: "One due date for all of \(group.title)")
-        let hasPuzzles = group.labs.contains { request.catalogue.labs[$0]?.isPuzzle == true }
-        let note: Markup = "<p class=\"dim\">Puzzles are open to everybody, and only graded if you select them.</p>"
         return """
             <section class="card lab-group" data-course="\(group.course ?? "")">
-              <div class="group-head"><h2>\(group.title)</h2>\(if: hasPuzzles, note)
-                <label class="due"><span class="dim">One due date for all</span>\(field)</label>
+              <div class="group-head"><h2>\(group.title)</h2>                <label class="due"><span class="dim">One due date for all</span>\(field)</label>
               </div>
               <ul role="list">\(group.labs.map { row($0, in: group) })</ul>
             </section>
@@ -97,8 +91,9 @@ struct LabsPage {
         let isModified: Bool =
             request.catalogue.labs[id].flatMap { rules?.deviations(for: $0, courses: request.catalogue.courses) }?
             .isEmpty == false
+        let isHidden = !schedule.contains(id) && !request.catalogue.bundledLabs.contains(id)
         let tag: Markup? =
-            schedule.hides(id)
+            isHidden
             ? "<span class=\"tag\">hidden</span>" : isModified ? "<span class=\"tag\">modified rules</span>" : nil
         let link = rules.map { "\($0.preset.title) rules" } ?? "Rules"
         let code: Markup =

@@ -30,8 +30,8 @@ struct PeopleForm {
         case .addEntry: return try addEntry()
         case .addExisting: return try addExisting()
         case .match:
-            try classes.setRosterKey(
-                request.rosterEntry().key, of: request.member(request.staff.id("person")).person.id, in: classID)
+            try classes.chooseRosterKey(
+                request.rosterEntry().key, for: request.member(request.staff.id("person")).person.id, in: classID)
             return .seeOther(list(request.fields["show"].flatMap(PeoplePage.View.init)), notice: Change.matched)
         case .removeRoster: return try removeRoster()
         }

@@ -68,7 +68,7 @@ struct PersonForm {
     private func match() throws -> Response {
         let key: String = request.fields["entry"] ?? ""
         if !["", Roster.nobody, Roster.declined].contains(key) { _ = try request.rosterEntry() }
-        try classes.setRosterKey(key.isEmpty ? nil : key, of: person.id, in: classID)
+        try classes.chooseRosterKey(key.isEmpty ? nil : key, for: person.id, in: classID)
         return .seeOther(path, notice: Change.matched)
     }
 
@@ -116,13 +116,14 @@ struct PersonForm {
         // Each account would then get access to the other's future courses, with the other's role.
         guard try request.visitor.isAdministrator || ![person, target.person].allSatisfy(classes.hasPlatformAccount)
         else { throw SiteError(.forbidden, "Both people have accounts on a learning platform. Ask an administrator.") }
+        let merge = try AccountMerge(request, from: person, into: target.person)
+        if let question = merge.openQuestion(at: path) { return request.frame(.people).ask(question) }
         let question = Decision.Question(
-            title: "Merge \(person.name) into \(target.person.name)?",
-            details: try MergePreview(request, from: person, into: target.person).markup, button: "Merge")
+            title: "Merge \(person.name) into \(target.person.name)?", details: try merge.preview(), button: "Merge")
         let decision = Decision(
             request: request, reason: "Two accounts merged", path: path, tab: .people, people: [target.person.id],
             question: question)
-        return try decision.make { try classes.progress.merge(person: person.id, into: target.person.id) }
+        return try decision.make(merge.perform)
             ?? .seeOther(request.address.person(target.person.id), notice: Change.merged)
     }
 

@@ -21,7 +21,7 @@ struct RosterCell {
         case .excluded: return "<span class=\"dim\">Not on the roster</span>"
         case .dropped: return "<span class=\"tag warn\">No longer on the roster</span> \(choose)"
         case .ambiguous: return "<span class=\"tag warn\">Several entries</span> \(choose)"
-        case .suggested(let entry):
+        case .suggested(let entry), .taken(let entry):
             if let twin = roster.member(for: entry) { return mergeOffer(member.person, into: twin) }
             return """
                 <form class="buttons" method="post" action="\(url: request.address.path("people"))">
