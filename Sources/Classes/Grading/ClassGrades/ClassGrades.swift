@@ -51,7 +51,7 @@ package struct ClassGrades: Sendable {
                 let member = row.member
                 return Gradebook.Row(
                     id: String(member.person.id), name: member.person.name, rosterKey: member.rosterKey,
-                    identifier: member.identifier, account: member.person.id, scores: scores)
+                    identifier: member.identifier, joined: member.joined, scores: scores)
             })
     }
 

@@ -1,6 +1,5 @@
 import Classroom
 import DataFiles
-import Storage
 
 /// The points of learners, wherever they come from: a row for each learner, and a column for each lab.
 package struct Gradebook: Sendable {
@@ -33,8 +32,8 @@ package struct Gradebook: Sendable {
         package let name: String
         package var rosterKey: String?
         var identifier: String?
-        /// Nil unless the row is a member of a class.
-        var account: PersonID?
+        /// See `RosterMatching.Person.joined`.
+        var joined: Int64?
         package var uploader: Uploader?
         /// By lab; none for a lab without work.
         package var scores: [String: Score]
@@ -44,7 +43,7 @@ package struct Gradebook: Sendable {
         var isEmpty: Bool { scores.isEmpty && missed.isEmpty }
 
         var person: RosterMatching.Person {
-            .init(name: name, rosterKey: rosterKey, uploader: uploader, identifier: identifier, account: account)
+            .init(name: name, rosterKey: rosterKey, uploader: uploader, identifier: identifier, joined: joined)
         }
     }
 

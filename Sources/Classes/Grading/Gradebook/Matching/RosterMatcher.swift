@@ -1,4 +1,3 @@
-import Storage
 import Synchronization
 
 /// Matches people to a roster. It keeps its indexes, so asking for one person at a time is as fast as asking for all.
@@ -52,12 +51,12 @@ package final class RosterMatcher: Sendable {
         return matches
     }
 
-    /// An entry belongs to the account that has its key, or else to the oldest one that fits it.
+    /// An entry belongs to the account that has its key, or else to the first to join that fits it.
     private static func keepOneAccountPerEntry(in matches: inout [RosterMatch], of people: [Person]) {
-        let claims = people.indices.compactMap { index -> (rank: (Int, PersonID), index: Int, entry: Roster.Entry)? in
-            guard let account = people[index].account, let entry = matches[index].entry else { return nil }
+        let claims = people.indices.compactMap { index -> (rank: (Int, Int64), index: Int, entry: Roster.Entry)? in
+            guard let joined = people[index].joined, let entry = matches[index].entry else { return nil }
             let hasKey = people[index].rosterKey != nil && matches[index] == .chosen(entry)
-            return ((hasKey ? 0 : 1, account), index, entry)
+            return ((hasKey ? 0 : 1, joined), index, entry)
         }
         var owned: Set<Roster.Entry> = []
         for claim in claims.sorted(by: { $0.rank < $1.rank }) where !owned.insert(claim.entry).inserted {

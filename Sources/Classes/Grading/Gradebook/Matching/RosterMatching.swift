@@ -1,5 +1,5 @@
 package import Classroom
-package import Storage
+import Storage
 
 /// The result of matching a person to a roster.
 package enum RosterMatch: Sendable, Hashable {
@@ -49,16 +49,15 @@ package struct RosterMatching: Sendable {
         let uploader: Uploader?
         /// See `Member.identifier`.
         let identifier: String?
-
-        /// Nil unless the person is a member of a class.
-        let account: PersonID?
+        /// When the person joined the class; nil for somebody who is only known from a file.
+        let joined: Int64?
 
         package init(
             name: String, rosterKey: String? = nil, uploader: Uploader? = nil, identifier: String? = nil,
-            account: PersonID? = nil
+            joined: Int64? = nil
         ) {
             self.identifier = identifier
-            self.account = account
+            self.joined = joined
             (self.name, self.rosterKey, self.uploader) = (name, rosterKey, uploader)
         }
     }
@@ -70,7 +69,7 @@ package struct RosterMatching: Sendable {
 
     package init(_ roster: Roster, members: [Member], matcher: RosterMatcher? = nil) {
         let people: [Person] = members.map {
-            Person(name: $0.person.name, rosterKey: $0.rosterKey, identifier: $0.identifier, account: $0.person.id)
+            Person(name: $0.person.name, rosterKey: $0.rosterKey, identifier: $0.identifier, joined: $0.joined)
         }
         self.init(roster, people: people, matcher: matcher)
     }

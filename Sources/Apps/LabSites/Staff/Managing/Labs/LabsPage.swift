@@ -60,7 +60,8 @@ struct LabsPage {
             name: group.field, value: sent?[group.field] ?? "", label: "One due date for all of \(group.title)")
         return """
             <section class="card lab-group" data-course="\(group.course ?? "")">
-              <div class="group-head"><h2>\(group.title)</h2>                <label class="due"><span class="dim">One due date for all</span>\(field)</label>
+              <div class="group-head"><h2>\(group.title)</h2>
+                <label class="due"><span class="dim">One due date for all</span>\(field)</label>
               </div>
               <ul role="list">\(group.labs.map { row($0, in: group) })</ul>
             </section>
