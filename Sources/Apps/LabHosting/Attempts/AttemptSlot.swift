@@ -19,6 +19,8 @@ final class AttemptSlot: Sendable {
         /// The packs that the learner had when the attempt was last opened, and the lab as it was then.
         var packs: [ClassPacks] = []
         var texts: LogicTexts?
+        /// When the lab was last found to be unchanged.
+        var labCheckTime = ContinuousClock.now
         /// The limit on attempts at that time.
         var limit: AttemptLimit?
         var lastUse = ContinuousClock.now

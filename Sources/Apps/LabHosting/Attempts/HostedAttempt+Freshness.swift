@@ -8,7 +8,7 @@ extension HostedAttempt {
     struct Comparison: Sendable {
         /// Nil in a preview, which stores nothing.
         var head: WorkHead?
-        /// The cached attempt; nil if there is none, or an upload has replaced its lab.
+        /// The cached attempt; nil if there is none, or its lab has changed.
         var live: LiveAttempt?
         var isCurrent = false
 

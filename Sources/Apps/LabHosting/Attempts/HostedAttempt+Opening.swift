@@ -38,7 +38,7 @@ extension HostedAttempt {
         return loaded.live
     }
 
-    /// The attempt in memory; nil if there is none, or an upload has replaced its lab.
+    /// The attempt in memory; nil if there is none, or its lab has changed.
     ///
     /// - Throws: an error if the course does not allow the attempt.
     func cached() throws(HostingError) -> (live: LiveAttempt?, saved: SavedAttempt?) {
@@ -55,12 +55,23 @@ extension HostedAttempt {
         }
         guard let live else { return (nil, nil) }
         if packs != key.packs, try hasChanged(in: labs) { return (nil, nil) }
+        if wasSaved(in: labs) { return (nil, nil) }
         // Under another limit, an untouched attempt may no longer be the current one.
         if limit != key.scope?.limit, live.session.journal.lines.allSatisfy(\.switchesBehaviour) { return (nil, nil) }
         return (live, saved)
     }
 
-    /// Whether an upload has replaced the lab.
+    /// Whether the lab's files have changed. An attempt whose lab was deleted continues.
+    private func wasSaved(in labs: LabProvider) -> Bool {
+        guard slot.state.withLock({ ContinuousClock.now - $0.labCheckTime > LabProvider.rescanInterval }) else {
+            return false
+        }
+        if (try? hasChanged(in: labs)) ?? false { return true }
+        slot.state.withLock { $0.labCheckTime = .now }
+        return false
+    }
+
+    /// Whether an upload or a saved file has replaced the lab.
     ///
     /// - Throws: an error if the learner no longer has it.
     private func hasChanged(in labs: LabProvider) throws(HostingError) -> Bool {

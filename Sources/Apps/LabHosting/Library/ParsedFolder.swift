@@ -42,8 +42,15 @@ final class ParsedFolder: Sendable {
     /// The data files and scripts of each lab, also of one that is not listed because a file is missing.
     private let filePaths = Mutex<[String: [String]]>([:])
     private let scan: Mutex<Scan>
+    private let warn: @Sendable (String) -> Void
+    /// The last error of each lab whose earlier version is served.
+    private let reportedErrors = Mutex<[String: String]>([:])
 
-    init(_ folder: LabsFolder, source: FolderListing.Source, in library: LabSearchPath, store: DataStore) {
+    init(
+        _ folder: LabsFolder, source: FolderListing.Source, in library: LabSearchPath, store: DataStore,
+        warn: @escaping @Sendable (String) -> Void = { _ in }
+    ) {
+        self.warn = warn
         (self.folder, self.source, self.library, self.store) = (folder, source, library, store)
         scan = Mutex(Scan(files: FileWatch(Self.paths(in: folder))))
     }
@@ -75,13 +82,26 @@ final class ParsedFolder: Sendable {
         }
     }
 
-    /// `id` must be one that the folder lists.
+    /// `id` must be one that the folder lists. If the lab was saved with errors, this returns the version before.
     func lab(_ id: String) throws(PlainError) -> ParsedLab {
-        if let lab = parsed.withLock({ $0[id] }), folder.diskPath == nil || lab.isUnchangedOnDisk { return lab }
+        guard let known = parsed.withLock({ $0[id] }) else { return try parse(id) }
+        if folder.diskPath == nil || known.isUnchangedOnDisk { return known }
+        do {
+            return try parse(id)
+        } catch {
+            if reportedErrors.withLock({ $0.updateValue(error.message, forKey: id) }) != error.message {
+                warn("The saved lab \(id) has errors, so learners keep its previous version. \(error.message)")
+            }
+            return known
+        }
+    }
+
+    private func parse(_ id: String) throws(PlainError) -> ParsedLab {
         let texts = store.restoringFiles(of: try library.texts(ofLab: id, in: folder))
         filePaths.withLock { $0[id] = texts.filePaths }
         let lab = ParsedLab(edition: try PlayableLab.edition(texts), texts: texts)
         parsed.withLock { $0[id] = lab }
+        reportedErrors.withLock { $0[id] = nil }
         return lab
     }
 

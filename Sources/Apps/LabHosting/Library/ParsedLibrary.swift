@@ -24,9 +24,9 @@ final class ParsedLibrary: Sendable {
     private let extended = BoundedCache<[ClassPacks], ParsedLibrary>(maxIdleTime: .seconds(600))
     private let uploads = BoundedCache<ClassPacks.Version, ParsedFolder?>(maxIdleTime: .seconds(600))
 
-    convenience init(_ library: LabSearchPath, store: DataStore) {
+    convenience init(_ library: LabSearchPath, store: DataStore, warn: @escaping @Sendable (String) -> Void) {
         let folders: [ParsedFolder] = library.folders.map {
-            ParsedFolder($0, source: $0.isBundled ? .shipped : .own, in: library, store: store)
+            ParsedFolder($0, source: $0.isBundled ? .shipped : .own, in: library, store: store, warn: warn)
         }
         self.init(library, folders: folders, classes: ClassStore(store))
     }

@@ -102,7 +102,7 @@ struct Serve: ParsableCommand {
         let pool = workers.startWorkers(
             library: library, store: try data.location(), isSingleUser: address.access == .owner)
         var site = LabSite(
-            labs: LabProvider(library, store: store), access: address.access, workers: pool,
+            labs: LabProvider(library, store: store) { ServerLog.warning($0) }, access: address.access, workers: pool,
             trustedProxies: trustedProxies.compactMap(AddressRange.init))
         if address.access != .owner { try site.backfill() }
         site.metricsToken = metricsToken
