@@ -13,7 +13,11 @@ package enum LintPaths {
     /// The diagnostics of all named files, sorted by file and line, without duplicates.
     package static func diagnostics(_ names: [String], in library: LabSearchPath) throws(AuthoringError) -> [Diagnostic]
     {
-        guard !names.isEmpty else { return try diagnostics(of: library.ownOrBundled, in: library) }
+        guard !names.isEmpty else {
+            let misplaced = library.own?.diskPath.map(Library.misplacedLabs) ?? []
+            if !misplaced.isEmpty, library.ownOrBundled.topics.isEmpty { return misplaced }
+            return try misplaced + diagnostics(of: library.ownOrBundled, in: library)
+        }
         var found: [Diagnostic] = []
         for name in names {
             for diagnostic in try diagnostics(of: name, in: library) where !found.contains(diagnostic) {

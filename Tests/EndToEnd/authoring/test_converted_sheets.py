@@ -142,7 +142,6 @@ def test_an_answer_is_graded_rightly_and_not_given_away(author, answer, right, w
     report = convert_question(author, "Work with the names.", answer)
     assert "1 exercise from 1 question" in report
     assert "Warning" not in report
-    assert "No exercise has a variant" in report
     assert is_correct(author, right)
     assert not is_correct(author, wrong)
     assert not re.search(
@@ -229,3 +228,10 @@ def test_a_variant_runs_in_the_database_that_the_sheet_connects_to(author, addre
     author.save(f"{author.read()}\n{variant}", LAB)
     assert is_correct(author, YOUNG)
     assert not is_correct(author, YOUNG.replace("$lt", "$lte"))
+
+
+def test_a_variant_exposes_a_list_of_ids(author):
+    convert_question(author, "Find the young pets.", block("js", YOUNG))
+    assert is_correct(author, SAME)
+    assert not is_correct(author, "db.pets.find({ _id: 2 })")
+    author.run("test", LAB)

@@ -131,7 +131,7 @@ def test_given_code_from_a_file_before_the_first_step(author):
 
 @pytest.mark.parametrize(
     ("condition", "remedy"),
-    [("db.other.countDocuments() == 0", "check constraint"), ("rs.conf().version > 1", "connect(")])
+    [("db.other.countDocuments() == 0", "check constraint"), ("rs.conf().version > 1", "connection: ")])
 def test_a_failed_check_names_the_remedy(author, condition, remedy):
     author.save(lab(block('check "Second"', condition) + TASK))
     assert remedy in author.run("test", LAB, status=1)
@@ -141,3 +141,23 @@ def test_says_matches_a_no_break_space(author):
     check = block('check "One item"', "db.items.countDocuments() == 1", '//> It takes {{= "5\\u00a0ms"}}.')
     author.save(lab(check + SOLUTION + block('shell wrong "only read" says="5 ms"', "db.items.find()")))
     author.run("test", LAB)
+
+
+@pytest.mark.parametrize(("domain", "value"), [("pick: [3, 5, 8]", 3), ("pick: [3, 5, 8]", 8), ("int: [1, 9000]", 9000)])
+def test_a_solution_is_played_with_each_value_of_a_variable(author, domain, value):
+    solution = block("shell solution", f"if (${{n}} != {value}) db.items.insertOne({{}})")
+    author.save(lab(CHECK + solution, f"variables: {{ n: {{ {domain} }} }}\n"))
+    report = author.run("test", LAB, status=1)
+    assert "These tasks fail" in report
+
+
+def test_lint_names_a_lab_that_is_in_no_topic(author):
+    author.save(lab(TASK))
+    author.save(lab(TASK), "labs/stray.md")
+    assert "labs/stray.md:1:1: warning: This lab is not in a topic's folder" in author.run("lint")
+
+
+def test_a_failed_setup_shows_the_cause_from_the_log(author):
+    setup = block("shell setup", "mongod --dbpath /missing --fork --logpath /tmp/mongod.log")
+    author.save(lab(setup + TASK, "sandbox: { hosts: [localhost] }\n"))
+    assert "/missing" in author.run("test", LAB, status=1)

@@ -54,9 +54,10 @@ def test_lint_points_into_it(author, text, line, message):
         assert author.run("lint", name, status=1) == unsaved
 
 
-def test_fails_is_required_with_two_checks(author):
+def test_fails_is_optional_with_two_checks(author):
     author.save(lab(TASK + block('check "Item 1"', "db.items.findOne({ _id: 1 }) != null")))
-    assert f"{FILE}:3:1: This wrong answer does not say which checks" in author.run("lint", status=1)
+    assert author.run("lint") == ""
+    author.run("test", LAB)
 
 
 def test_reports_point_into_it(author):

@@ -27,6 +27,7 @@ SAMPLES = [
         modes: [lab]
         scene: shards
         database: shop
+        connection: shard-01/admin
         scenario: fixed
         documents: fixed
         rejects: [no-headroom]
@@ -75,6 +76,7 @@ SAMPLES = [
         "step",
         """
         { id: look, minutes: 5, points: 0, enhancement: scale-out.concepts, modes: [lab], needs: [read], help: words,
+          connection: shard-01/admin,
           scene: shards, parts: [north], showGoal: true, data: [DATA], allow: [scaler], fixed: [traffic.scale],
           dashboard: read, wait: 10s, reveal: [tasks] }
         """,

@@ -39,8 +39,8 @@ def test_author_creates_proves_and_packs_a_lab(program):
     file = program.folder / "labs/mine/first.md"
     text = file.read_text()
     for command, old, new, finding in [
-        ("test", "stored >= ${count}", "stored >= 1", "one document"),
-        ("lint", "countDocuments", "countDocumnets", "countDocuments"),
+        ("test", "same(shipped, [1, 3])", "shipped.includes(1)", "ships every order"),
+        ("lint", "parcels.find()", "parcels.fidn()", "Did you mean find?"),
     ]:
         file.write_text(text.replace(old, new))
         result = program.run(command, "mine/first")

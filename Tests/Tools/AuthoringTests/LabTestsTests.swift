@@ -22,9 +22,9 @@ struct LabTestsTests {
     @Test("Each lab gets its own report, as text and as JUnit XML")
     func reports() throws {
         let tests = try tests()
-        #expect(tests.progress == (0, 2))
+        #expect(tests.progress == (0, 6))
         let reports = tests.run()
-        #expect(tests.progress == (2, 2))
+        #expect(tests.progress == (6, 6))
         #expect(
             reports.flatMap { LabReportText.lines($0, in: workspace.library) } == [
                 "shop/first: 8 tests passed with 1 seed.",

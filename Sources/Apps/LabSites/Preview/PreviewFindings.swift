@@ -92,12 +92,12 @@ struct PreviewFindings {
         var start = PracticeStart(step: step)
         switch result.kind {
         case .solution, .picture, .value, .risk, .file: start.answer = .solution
-        case .wrong, .evidence:
+        case .wrong:
             guard let wrongs, wrongs.indices.contains(step - 1) else { return nil }
             start.answer = wrongs[step - 1].wrongs.firstIndex { $0.name == result.subject }.map { .wrong($0 + 1) }
         case .untouched, .blanks, .output, .leak, .scene, .controls, .shortcut, .exercise, .command: break
         case .observation, .waiting, .otherCase, .otherSeed, .allRemedies, .claim, .documents, .damage, .field: break
-        case .lint, .begins, .keep, .repeats, .shownCommandsOnly, .mutant, .advice, .note: return nil
+        case .lint, .begins, .keep, .repeats, .shownCommandsOnly, .mutant, .advice, .note, .variables: return nil
         }
         return choice.with { $0.start = start }
     }

@@ -121,9 +121,9 @@ struct PreviewOutcome: Sendable {
             guard wrongs.indices.contains(number - 1) else { return nil }
             let wrong = wrongs[number - 1]
             let failing = open.compactMap(\.nameInWrongAnswer)
-            isExpected = Set(failing) == Set(wrong.fails)
+            isExpected = wrong.expects(failing: failing)
             let found = "\"\(wrong.name)\" fails \(Self.list(failing))"
-            text = isExpected ? "\(found), as expected." : "\(found). Expected it to fail \(Self.list(wrong.fails))."
+            text = isExpected ? "\(found), as expected." : "\(found). Expected it to fail \(wrong.expectedFailures)."
         }
     }
 

@@ -44,6 +44,7 @@ extension LabDigest {
         add(step.setup, step.data, to: &digest)
         // Added only if set, so that labs without it keep their hash.
         if let help = step.help { digest.add("help", help.rawValue) }
+        if let connection = step.connection ?? lab.connection { digest.add("connection", connection) }
         if !step.allowed.isEmpty { digest.add("allow", step.allowed.map(\.name)) }
         if !step.fixed.isEmpty { digest.add("fixed", step.fixed.map(\.name)) }
         let rejected = step.rejectedRisks + lab.inheritedRisks(of: step)

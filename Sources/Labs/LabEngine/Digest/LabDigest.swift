@@ -39,6 +39,10 @@ package enum LabDigest {
         {
             digest.add("grades all writes")
         }
+        if lab.legacy.hasSafeGrading, lab.steps.prefix(count).flatMap(\.exercises).contains(where: \.mayImplyOrder) {
+            digest.add("implied order")
+        }
+        if case let files = lab.resultFiles, !files.isEmpty { digest.add("result files", files) }
         return digest.hash
     }
 

@@ -63,6 +63,27 @@ package struct AnswerFacts {
         ungradedQueries = discarded
     }
 
+    /// Whether a query could pass with a list of ids instead of the answer's filter.
+    package var allowsIDList: Bool { run.commands.last.flatMap { IDList($0, in: state) } != nil }
+
+    /// The code of a variant that gives the documents new ids; nil if the answers fail or disagree after it.
+    package func variantWithNewIDs(for answers: [String]) -> String? {
+        guard let command = run.commands.last, let list = IDList(command, in: state) else { return nil }
+        let names = [state.database, list.collection].map { ExtendedJSON.relaxed(.string($0)) }
+        let variant = """
+            const collection = db.getSiblingDB(\(names[0])).getCollection(\(names[1]))
+            const documents = collection.find({}, { _id: 0 }).toArray()
+            collection.deleteMany({})
+            collection.insertMany(documents)
+            """
+        var changed = state
+        guard changed.checkerBox.value.run(variant, on: &changed.sandboxBox.value).error == nil,
+            let facts = try? AnswerFacts([code], comparingID: ignored.isEmpty, on: changed),
+            answers.allSatisfy({ facts.accepted([$0]) != nil })
+        else { return nil }
+        return variant
+    }
+
     /// Another answer's code, if it would pass.
     package func accepted(_ statements: [String]) -> String? {
         let other = Self.withoutFinalReads(statements, on: state)
@@ -96,8 +117,8 @@ package struct AnswerFacts {
             projectedFields = projection.keys.filter { $0 != "_id" }
             options.ignored = comparingID ? [] : ["_id"]
         }
-        let lastSort = stages.last { $0.contains("$sort") || $0.contains("$group") }?["$sort"]
-        guard rows.count > 1, let sorted = (command["sort"] ?? lastSort)?.document?.keys else { return }
+        let sorted = run.sortKeys
+        guard rows.count > 1, !sorted.isEmpty else { return }
         options.order = Array(sorted.prefix(while: isInResult))
         guard options.order.count < sorted.count else { return }
         // The other fields show the order.
@@ -108,10 +129,7 @@ package struct AnswerFacts {
         if hasHiddenTies { dependsOnStorageOrder = true }
     }
 
-    private func isInResult(_ field: String) -> Bool {
-        !field.contains(" ")
-            && rows.contains { $0.document?.value(at: field.split(separator: ".").map(String.init)) != nil }
-    }
+    private func isInResult(_ field: String) -> Bool { !field.contains(" ") && run.hasField(field) }
 
     private static func breakingTies(_ direction: Int) -> QueryTrace.Rewrite {
         { command in

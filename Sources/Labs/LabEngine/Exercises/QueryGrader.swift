@@ -14,7 +14,7 @@ struct QueryGrader: Sendable {
     private(set) var writes: Bool = false
     /// False if the answer ends with the acknowledgement of a write, or has no last value.
     private(set) var comparesValue: Bool = true
-    private var options: ComparisonOptions
+    private(set) var options: ComparisonOptions
 
     init(_ exercise: ExercisePlan, of lab: Lab, on state: SessionState) {
         let block = exercise.block
@@ -25,6 +25,9 @@ struct QueryGrader: Sendable {
         var sandbox = state.sandbox
         expected = QueryRun(
             result: state.authorsShell(for: exercise).query(exercise.answer, on: &sandbox, budget: block.budget))
+        if lab.legacy.hasSafeGrading, block.mayImplyOrder {
+            options.order = expected.sortKeys.filter { expected.hasField($0) && !block.ignored.contains($0) }
+        }
         guard let trace = expected.result.trace, trace.mayHaveWritten else { return }
         let endsWithRead = trace.finalWrite == nil && expected.value != nil
         if endsWithRead, !lab.legacy.gradesAllWrites, !block.keepsChange { return }

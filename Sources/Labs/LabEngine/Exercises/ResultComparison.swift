@@ -13,6 +13,8 @@ struct ResultComparison {
         fileprivate(set) var marks: [ResultTable.Mark?]
         /// For each row that differs or is out of order, the fields that are the reason.
         fileprivate(set) var wrongFields: [Int: [String]] = [:]
+        /// The author's names of the fields that were renamed for the comparison.
+        fileprivate(set) var originalNames: [String: String] = [:]
         /// For rows that a write has changed, what each was before.
         var previous: [BSONDocument] = []
 
@@ -49,9 +51,13 @@ struct ResultComparison {
     private let order: [String]
 
     init(_ result: BSONValue, expected answer: BSONValue, options: ComparisonOptions = ComparisonOptions()) {
+        let isRenaming = !options.renamable.isEmpty
         var options = options
         actual = Side(result)
         expected = Side(options.adoptNames(of: result, in: answer))
+        if isRenaming {
+            expected.originalNames = Dictionary(zip(expected.fields, Side(answer).fields)) { first, _ in first }
+        }
         keys = ResultKeys(expected: answer, options: options)
         order = options.order
         if !actual.fields.isEmpty, !expected.fields.isEmpty {

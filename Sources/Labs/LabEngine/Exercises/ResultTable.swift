@@ -30,20 +30,27 @@ package struct ResultTable: Sendable, Hashable, Encodable {
     /// - Parameters:
     ///   - count: The size of the whole result, if `side` has only its first rows.
     ///   - kept: Fields to show even if there are too many.
+    ///   - omitted: Fields to leave out, unless there are no others.
     init(
         _ side: ResultComparison.Side, of count: Int? = nil, keeping kept: [String] = [],
+        omitting omitted: [String] = [],
         subject: DataChange.Subject = .document
     ) {
         let count = count ?? side.rows.count
         let shown = Self.indices(side.rows.indices, limit: Self.maxRows) { side.marks[$0] != .same }
         let hasValues = shown.contains { side.rows[$0].document == nil } && !side.fields.contains("value")
         let edited = Set(shown.flatMap(side.editedFields))
-        let fields = side.fields + edited.subtracting(side.fields).sorted() + (hasValues ? ["value"] : [])
+        let compared = side.fields.filter { !omitted.contains($0) }
+        let fields =
+            (compared.isEmpty ? side.fields : compared) + edited.subtracting(side.fields).sorted()
+            + (hasValues ? ["value"] : [])
         let wrong = side.ownFields.union(shown.flatMap { side.wrongFields[$0] ?? [] } + kept).union(edited)
         let names = Self.indices(fields.indices, limit: Self.maxColumns) { wrong.contains(fields[$0]) }.map {
             fields[$0]
         }
-        columns = names.map { Cell(text: Self.shortened($0), isWrong: side.ownFields.contains($0)) }
+        columns = names.map {
+            Cell(text: Self.shortened(side.originalNames[$0] ?? $0), isWrong: side.ownFields.contains($0))
+        }
         rows = shown.map { index in
             let row = side.rows[index].asRow
             let cells = names.map { name in

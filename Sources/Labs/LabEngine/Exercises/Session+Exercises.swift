@@ -25,7 +25,7 @@ extension Session {
     /// The expected rows, to show before the first run. An exam must not show them.
     package func expectedTable(of exercise: ExercisePlan) -> ResultTable? {
         guard let grader = revealedGrader(of: exercise), grader.comparesValue else { return nil }
-        return grader.expected.value.map { ResultTable(.init($0)) }
+        return grader.expected.value.map { ResultTable(.init($0), omitting: exercise.block.ignored) }
     }
 
     /// Like `expectedTable`, for what the answer changes.
@@ -171,7 +171,7 @@ extension Session {
         guard fillsExplanations else { return }
         if let values {
             result.actual = ResultTable(values.actual)
-            result.expected = ResultTable(values.expected)
+            result.expected = ResultTable(values.expected, omitting: grader.exercise.block.ignored)
             result.unmarked = ResultTable(.init(.array(values.actual.rows)))
         }
         result.changes = changes.tables

@@ -12,6 +12,8 @@ struct InputRules: Sendable {
     var countsImprovements: Bool { behaviour >= 9 }
     /// Whether a sandbox with hosts runs lines such as `mongod --port 27000`. Sample: 0.9.0, hosts/failed-lines.
     var takesCommandLines: Bool { behaviour >= 19 }
+    /// Whether hints cost at most half of a step's points. Sample: 0.2.0, patterns-cap.
+    var capsHints: Bool { behaviour >= 23 }
 
     /// The rules of the sandbox in which a lab runs.
     func simulation(for lab: Lab) -> SimulationRules {

@@ -39,9 +39,11 @@ package struct LabPlan: Sendable {
         let played = narrowed.steps(playedIn: mode.rawValue)
         guard !played.isEmpty else { throw .noSteps(lab: lab.id, mode: mode.rawValue) }
         var steps: [StepPlan] = []
+        let resultFiles = lab.resultFiles
         for step in played {
             var planner = StepPlanner(
-                lab: lab, step: step, number: steps.count + 1, mode: mode, words: words, optionSeed: optionSeed)
+                lab: lab, step: step, number: steps.count + 1, mode: mode, words: words, optionSeed: optionSeed,
+                resultFiles: resultFiles)
             steps.append(try planner.plan())
         }
         let named = Set(played.compactMap { $0.enhancement?.name })

@@ -66,6 +66,8 @@ package struct Route: Sendable, Hashable {
     package let text: String
     /// Titles of the checks that must fail; empty for a solution.
     package let fails: [String]
+    /// False if a wrong answer may fail anything.
+    var namesFailures: Bool = true
     /// Words that the advice of those checks must contain.
     var says: [String] = []
     package let line: Int
@@ -74,6 +76,14 @@ package struct Route: Sendable, Hashable {
 }
 
 extension Route {
+    /// Whether a wrong answer is meant to fail these checks and constraints.
+    package func expects(failing titles: [String]) -> Bool {
+        namesFailures ? Set(titles) == Set(fails) : !titles.isEmpty
+    }
+
+    /// What a wrong answer should fail, for messages.
+    package var expectedFailures: String { fails.isEmpty ? "a check" : StepProof.list(fails) }
+
     init(fileText: String, values: Substitution, name: String = "", fails: [String] = [], line: Int) {
         self.init(
             name: name, isOwn: false, commands: [], text: values.file(fileText).withoutFinalLineBreak, fails: fails,

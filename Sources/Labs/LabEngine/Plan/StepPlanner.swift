@@ -15,6 +15,8 @@ struct StepPlanner {
     let optionSeed: UInt64?
     private let dashboard: Dashboard?
     private let files: [FileBlock]
+    private let connection: String?
+    private let resultFiles: [String]
     private let builtInConstraints: [BuiltInConstraint]
     /// A check that uses one of these names does not show its values.
     private let secrets: Set<String>
@@ -33,11 +35,14 @@ struct StepPlanner {
     private static let scripts: SourceCache<Result<CheckScript, SyntaxDiagnostic>> = SourceCache()
     private static let commandLists: SourceCache<[String]> = SourceCache()
 
-    init(lab: Lab, step: Step, number: Int, mode: Mode, words: Substitution, optionSeed: UInt64?) {
+    init(lab: Lab, step: Step, number: Int, mode: Mode, words: Substitution, optionSeed: UInt64?, resultFiles: [String])
+    {
         self.lab = lab.id
         scene = lab.scene?.name
         dashboard = lab.dashboard(of: step)
         files = lab.files(of: step)
+        connection = step.connection ?? lab.connection
+        self.resultFiles = resultFiles
         builtInConstraints = lab.builtInConstraints(of: step)
         secrets = lab.secretNames.union(lab.namesOfCases)
         let whole: Step = lab.steps.first { $0.line == step.line } ?? step
@@ -69,7 +74,8 @@ struct StepPlanner {
             parts: step.parts.map { words.text($0.name) }, showsGoal: step.showsGoal, playsIncident: step.playsIncident,
             wait: step.wait, revealed: step.revealed.map { words.text($0.name) }, code: code,
             hiddenMethods: HiddenMethods.find(in: references, shownIn: nodes, listed: shownWords),
-            allowed: entries(step.allowed), fixed: entries(step.fixed), builtInConstraints: builtInConstraints,
+            allowed: entries(step.allowed), fixed: entries(step.fixed) + fixedFiles,
+            builtInConstraints: builtInConstraints,
             setup: SetupAction.plan(step.setup, step.data, words: words),
             given: step.given.map { SetupBlock($0, words: words) },
             words: shownWords, nodes: nodes, hints: step.hints.map(\.markdown),
@@ -153,8 +159,17 @@ struct StepPlanner {
         return ShellPlan(commands: shown, blanks: open, solution: solution, expectedOutput: output)
     }
 
+    /// The entries that protect the lab's result files, except for those that the step allows.
+    private var fixedFiles: [ScenarioEntry] {
+        let allowed = entries(step.allowed).filter { $0.path.first == "files" }
+        return resultFiles.map(words.text).filter { name in !allowed.contains { [nil, name].contains($0.subject) } }
+            .compactMap { ScenarioEntry("files.write(\($0))") }
+    }
+
     private func check(_ block: CheckBlock) throws(SessionError) -> CheckPlan {
-        let source = words.shell(block.source.text)
+        // It shares the first line, so that the lines of the check keep their numbers.
+        let start = connection.map { "void (db = connect(\"\($0)\")); " } ?? ""
+        let source = words.shell(start + block.source.text)
         var check = CheckPlan(
             kind: block.kind, title: words.text(block.title), points: block.points,
             script: try parsed(block.line) { () throws(SyntaxDiagnostic) in
@@ -314,6 +329,7 @@ extension StepPlanner {
         for wrong in step.wrongs {
             let fails = wrong.fails.map { words.text($0.name) }
             var answer = try route(wrong.name, false, wrong.source.text, fails: fails, line: wrong.line)
+            answer.namesFailures = wrong.namesFailures
             answer.says = wrong.says.map(words.text)
             routes.append(answer)
         }

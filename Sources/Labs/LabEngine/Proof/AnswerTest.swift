@@ -105,6 +105,35 @@ struct AnswerTest {
         return "This variant changes nothing in the existing collections. Check its collection and its filter."
     }
 
+    /// The answer sorts by fields that its result lacks, so no order counts.
+    var ungradedOrder: String? {
+        let keys = grader.expected.sortKeys
+        guard block.order.isEmpty, grader.options.order.isEmpty, !keys.isEmpty, rows.count > 1, rows[0].document != nil
+        else { return nil }
+        return "The answer sorts by `\(keys[0])`, which is not compared, so the reverse order passes too. "
+            + "Add `order=` with fields of the result that show the order, or `order=any`."
+    }
+
+    /// Code that passes on the data and on all variants, although it only repeats what the learner was shown.
+    func hardcodedAnswer(variants: [QueryGrader]) -> String? {
+        guard block.hardcodingReason?.trimmed.isEmpty ?? true else { return nil }
+        let exception = "If that is acceptable, add `hardcoded=\"reason\"` to the exercise."
+        if !block.equivalents.contains("constant"), !grader.writes,
+            variants.allSatisfy({ grader.matches($0.expected) }),
+            let empty = grader.withoutData, grader.matches(empty.expected)
+        {
+            return "Typing the answer's result passes without a query. "
+                + "Add data or an `exercise variant` that changes the result. \(exception)"
+        }
+        guard let list = grader.expected.commands.last.flatMap({ IDList($0, in: grader.state) }),
+            ([grader] + variants).allSatisfy({
+                $0.matches($0.run(grader.exercise.answer, isAuthors: true, rewrite: list.rewrite))
+            })
+        else { return nil }
+        return "Code that lists the ids of the expected documents passes. "
+            + "Add an `exercise variant` that inserts another matching document. \(exception)"
+    }
+
     /// The wrong code that passes on the data and on all variants.
     func weaknesses(variants: [QueryGrader]) -> [String] {
         if !grader.writes, rows.allSatisfy(\.isNull) {
@@ -113,21 +142,11 @@ struct AnswerTest {
         var findings: [String] = []
         var silenced = Set(block.equivalents)
         let answer = grader.exercise.answer
-        if block.order.isEmpty, rows.count > 1, answer.contains(/\.sort\(|\$sort\b/),
+        if block.order.isEmpty, grader.options.order.isEmpty, rows.count > 1, answer.contains(/\.sort\(|\$sort\b/),
             !answer.contains(/(?s)sort.*(?:limit|\$group)/)
         {
             findings.append("The answer sorts, but any order passes. Add `order=` with the sorted fields.")
             silenced.formUnion(["no-sort", "no-$sort"])
-        }
-        func report(_ finding: String, name: String) {
-            findings.append(
-                "\(finding) Add data or an `exercise variant` on which that fails, or allow it with `equivalent=\(name)`."
-            )
-        }
-        if !silenced.contains("constant"), !grader.writes, variants.allSatisfy({ grader.matches($0.expected) }),
-            let empty = grader.withoutData, grader.matches(empty.expected)
-        {
-            report("Typing the answer's result passes without a query.", name: "constant")
         }
         let misses = grader.expected.commands.flatMap(NearMiss.all)
         for miss in misses where silenced.insert(miss.name).inserted {
@@ -137,7 +156,9 @@ struct AnswerTest {
             let run = grader.run(answer, isAuthors: true, rewrite: rewrite)
             guard grader.matches(run), run.excess == nil else { continue }
             if variants.allSatisfy({ $0.matches($0.run(answer, isAuthors: true, rewrite: rewrite)) }) {
-                report("The answer still passes \(miss.mistake).", name: miss.name)
+                findings.append(
+                    "The answer still passes \(miss.mistake). Add data or an `exercise variant` on which that fails, "
+                        + "or allow it with `equivalent=\(miss.name)`.")
             }
         }
         let unknown = Set(block.equivalents).subtracting(misses.map(\.name) + ["constant"])

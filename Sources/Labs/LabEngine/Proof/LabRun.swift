@@ -135,11 +135,7 @@ struct LabRun {
             }
             for end in ends.dropFirst() { results += proof.display(after: end).filter { $0.kind == .value } }
             results += proof.files(after: ends)
-            for wrong in proof.step.wrongs where !shouldStop {
-                let result = proof.wrong(wrong)
-                results.append(result)
-                if options.isStrict, index == 0 { results += proof.missingEvidence(after: result) }
-            }
+            for wrong in proof.step.wrongs where !shouldStop { results.append(proof.wrong(wrong)) }
             if !shouldStop { results += proof.keeps() + proof.shownBlocks() + proof.defaultTry() }
             if index == 0 {
                 results += proof.twinOptions() + proof.commandsInCode() + proof.forms() + proof.keptDocuments()

@@ -29,6 +29,8 @@ package struct LabTest: Sendable {
     package let options: Options
     /// The learners of each case that is tested.
     package let learners: [TestLearners]
+    /// The values of the variables with which the solutions are played again.
+    private let valueSets: [[DrawnVariable]]
     /// Returns false once the test is cancelled. The test then ends early, and its results are meaningless.
     let isWanted: @Sendable () -> Bool
 
@@ -42,6 +44,9 @@ package struct LabTest: Sendable {
         learners = ids.filter { options.caseID == nil || $0 == options.caseID }.map {
             TestLearners(source, caseID: $0, count: options.seeds, firstNumber: options.firstLearner)
         }
+        let names = learners.flatMap { $0.names.prefix(options.seeds) }
+        let coversValues = source.lab.legacy.hasSafeGrading && !options.playsOnlySolutions && !learners.isEmpty
+        valueSets = coversValues ? VariableCoverage.sets(for: source.lab, besides: names) : []
     }
 
     package func run() -> LabReport { report((0..<partCount).map { results(ofPart: $0) }) }
@@ -52,8 +57,11 @@ package struct LabTest: Sendable {
     package static let missingAnswer: String = "none"
 
     /// The number of independent parts. Each case has one per seed, one per additional graded mode, one per step that
-    /// gets mutation or strict tests, and in a strict test another for each seed after the first.
-    package var partCount: Int {
+    /// gets mutation or strict tests, and in a strict test another for each seed after the first. Each set of values
+    /// is one more.
+    package var partCount: Int { casePartCount + valueSets.count }
+
+    private var casePartCount: Int {
         if options.playsOnlySolutions { return learners.count * options.seeds }
         return learners.count
             * (options.seeds + otherModes.count + mutatedSteps.count + (options.isStrict ? options.seeds - 1 : 0))
@@ -61,6 +69,7 @@ package struct LabTest: Sendable {
 
     /// The results of one part. Adjacent parts belong to different cases, so that they do not wait for the same setup.
     package func results(ofPart part: Int) -> [ProofResult] {
+        guard part < casePartCount else { return failures(withValueSet: part - casePartCount) }
         let (index, caseIndex): (Int, Int) = part.quotientAndRemainder(dividingBy: learners.count)
         var options = options
         func run(_ learner: Int, _ depth: LabRun.Depth, in mode: Mode = source.lab.primaryMode) -> LabRun {
@@ -83,9 +92,31 @@ package struct LabTest: Sendable {
         return run(0, .mutants).results
     }
 
+    /// Plays the solutions with values that no tested learner has drawn. The cases take turns.
+    private func failures(withValueSet index: Int) -> [ProofResult] {
+        let values = valueSets[index]
+        var edition = source
+        edition.lab = source.lab.settingVariables(Substitution(values).values)
+        let learners = TestLearners(edition, caseID: learners[index % learners.count].caseID, count: 1)
+        let run = LabRun(
+            learners, index: 0, mode: source.lab.primaryMode, depth: .solutions, options: options, isWanted: isWanted)
+        let list = values.map { "\($0.name) = \($0.value)" }.joined(separator: ", ")
+        return run.results.compactMap { result in
+            guard let failure = result.failure else { return nil }
+            var found = result
+            found.kind = .variables
+            found.failure = "Make it work with \(list), or remove such values from `variables`. \(failure)"
+            return found
+        }
+    }
+
     /// The report on all parts, given in their order.
     package func report(_ parts: [[ProofResult]]) -> LabReport {
         var results = AdviceTest.settle(parts.flatMap { $0 })
+        // What fails for the tested learners too is not caused by a value.
+        if results.contains(where: { !$0.passed && [.begins, .solution, .exercise].contains($0.kind) }) {
+            results.removeAll { $0.kind == .variables }
+        }
         // One fully guided step is allowed.
         let findings = results.indices.filter { results[$0].kind == .shownCommandsOnly && !results[$0].passed }
         for guided in findings where results[guided].stepNumber == results[findings[0]].stepNumber {

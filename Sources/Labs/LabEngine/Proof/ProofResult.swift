@@ -66,8 +66,8 @@ package struct ProofResult: Sendable, Hashable, Encodable {
         case documents
         /// A solution that does damage does not earn full points without a remark.
         case damage
-        /// After a wrong answer, the stage shows why Check fails.
-        case evidence
+        /// The solutions pass with every value of a `pick`, and at both ends of an `int`.
+        case variables
         /// A comment such as `// mutant ok:` silences a finding.
         case note
 
@@ -105,7 +105,7 @@ package struct ProofResult: Sendable, Hashable, Encodable {
             case .file: "file"
             case .documents: "documents"
             case .damage: "damage"
-            case .evidence: "evidence"
+            case .variables: "variables"
             case .note: "comment"
             }
         }
@@ -115,12 +115,6 @@ package struct ProofResult: Sendable, Hashable, Encodable {
     struct Mutation: Sendable, Hashable {
         let line: Int
         let index: Int
-    }
-
-    /// The tasks that a wrong answer has failed, if the stage shows no evidence for any of them.
-    struct Unexplained: Sendable, Hashable {
-        let tasks: [String]
-        let noteLine: Int?
     }
 
     private enum CodingKeys: String, CodingKey {
@@ -156,7 +150,6 @@ package struct ProofResult: Sendable, Hashable, Encodable {
     var unreachedAdvice: AdvicePart?
     var mutation: Mutation?
     var freeAdvice: [FreeAdvice] = []
-    var unexplained: Unexplained?
     /// The line of the author's comment that silences this finding.
     var noteLine: Int?
     /// Whether the solution that an `otherSeed` test played has passed.

@@ -44,6 +44,11 @@ extension StepProof {
                 results.append(found(warning, line: variant.line).asWarning)
             }
         }
+        if entry.plan.lab.legacy.hasSafeGrading {
+            results += [test.ungradedOrder, test.hardcodedAnswer(variants: variants)].compactMap(\.self).map {
+                found($0)
+            }
+        }
         let prose = step.nodes.compactMap { if case .prose(let prose) = $0 { prose.markdown } else { nil } }
         let text = (prose + [exercise.title]).joined(separator: "\n")
         var warnings = [test.unreliableWrite, test.unmentionedID(in: text)].compactMap(\.self)

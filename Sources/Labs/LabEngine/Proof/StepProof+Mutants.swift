@@ -96,7 +96,10 @@ extension StepProof {
             }
         }
         return checks.flatMap { check in
-            let failing = states.filter { $0.route?.fails.contains(check.title) ?? !check.holdsFromStart }
+            let failing = states.filter { state in
+                guard let route = state.route else { return !check.holdsFromStart }
+                return route.fails.isEmpty ? !state.end.holds(check) : route.fails.contains(check.title)
+            }
             return check.mutants.map { mutant in
                 // An assertion may have a side effect that a later one depends on.
                 let isTested =

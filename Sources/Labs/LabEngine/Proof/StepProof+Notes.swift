@@ -3,7 +3,7 @@ import ShellSyntax
 
 /// Tests the comments with which an author expects an error, or silences a finding.
 extension StepProof {
-    private static let silencedKinds: [ProofResult.Kind] = [.advice, .controls, .evidence, .field, .leak, .shortcut]
+    private static let silencedKinds: [ProofResult.Kind] = [.advice, .controls, .field, .leak, .shortcut]
 
     /// The first command with `// fails:` that has no error. `errors` are those of playing the commands.
     func missingError(of commands: [RouteCommand], among errors: [MoveFailure]) -> ProofResult? {

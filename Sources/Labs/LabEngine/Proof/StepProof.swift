@@ -109,11 +109,10 @@ struct StepProof {
         }
     }
 
-    /// A wrong answer must fail at exactly the checks that it names.
+    /// A wrong answer must fail at exactly the checks that it names, or else at any.
     func wrong(_ route: Route) -> ProofResult {
         var session = entry
         let errors = session.playEach(step.moves(route))
-        let changesScenario = !session.scenarioChanges.isEmpty
         session.forgetScenarioChanges()
         let allVerdicts = session.verdictsOfCheck()
         let verdicts = allVerdicts.filter { !$0.holds && $0.nameInWrongAnswer != nil }
@@ -121,9 +120,9 @@ struct StepProof {
         let goals = allVerdicts.filter { $0.part == .goal && !$0.holds }.map(\.title).filter(route.fails.contains)
         let failing = verdicts.compactMap(\.nameInWrongAnswer) + goals
         var failure: String?
-        if Set(failing) != Set(route.fails) {
+        if !route.expects(failing: failing) {
             failure =
-                "It should fail \(Self.list(route.fails)), but fails \(Self.list(failing))"
+                "It should fail \(route.expectedFailures), but fails \(Self.list(failing))"
                 + (firstError(errors, commands(of: route)) ?? ".")
         } else {
             // The error in a file is all that a learner reads about it.
@@ -136,10 +135,15 @@ struct StepProof {
         result.warning =
             advice.map { "A {{= ...}} in this advice has no value: \(ProseLiteral.unquoted($0))" }
             ?? verdicts.compactMap(skippedCondition).first ?? undeclaredError(among: errors, of: route)
-        if !changesScenario, !route.isFileText, let check = session.checkWithoutEvidence(in: allVerdicts) {
-            result.unexplained = ProofResult.Unexplained(tasks: failing, noteLine: check.noteLine(for: .evidence))
-        }
         return result
+    }
+
+    /// Without a wrong answer, nothing shows that the checks reject anything but an untouched step.
+    func missingWrongAnswer() -> [ProofResult] {
+        let written = entry.plan.lab.steps.first { $0.line == step.line }
+        guard !step.taskChecks.isEmpty, step.points > 0, written?.wrongs.isEmpty ?? false else { return [] }
+        let advice = "This step has no wrong answer. Add a `shell wrong` block with a mistake that learners would make."
+        return [result(.wrong, LabTest.missingAnswer, line: step.line, failure: advice).asWarning]
     }
 
     /// The advice of a verdict, as plain text.

@@ -102,5 +102,10 @@ extension Session {
     package var heldBytes: Int { Int(state.sandbox.storedBytes) + undoHistory.bytes + journal.bytes }
 
     /// What the next hint and the next revealed blank cost now.
-    package var costs: Costs { records[current].score.passed ? .none : Costs(plan.mode) }
+    package var costs: Costs {
+        guard !records[current].score.passed else { return .none }
+        var costs = Costs(plan.mode)
+        costs.hint = nextHintCost
+        return costs
+    }
 }

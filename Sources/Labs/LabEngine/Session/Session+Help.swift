@@ -19,7 +19,8 @@ extension Session {
         guard shown < step.hints.count else {
             return [.refused(shown == 0 ? "This step has no hints." : "There are no more hints.", .showSolution)]
         }
-        let cost = records[current].score.charge(Costs(plan.mode).hint)
+        let price = nextHintCost
+        let cost = records[current].score.charge(price)
         let unseen = step.hints.indices.filter { !records[current].hintsShown.contains($0) }
         let start = openExercise > 1 ? step.exercises[openExercise - 1].block.line : 0
         let index = unseen.first { start > 0 && StepProof(entry: self).block?.hints[$0].line ?? 0 > start } ?? unseen[0]
@@ -28,6 +29,13 @@ extension Session {
             .hint(number: shown + 1, of: step.hints.count, text: step.hints[index], cost: cost),
             .points(points(ofStep: stepNumber)),
         ]
+    }
+
+    /// A step's hints together cost at most half of its points, rounded down.
+    var nextHintCost: Int {
+        let price = Costs(plan.mode).hint
+        guard rules.capsHints else { return price }
+        return min(price, max(0, step.points / 2 - price * records[current].hintsShown.count))
     }
 
     /// Shows a blank's answer and fills it in; showing it again is free.

@@ -158,11 +158,12 @@ extension SessionState {
         let program = block.sharedProgram(for: shell, on: sandbox)
         let result = shell.run(block.source, parsed: program, on: &sandbox, spectator: spectator)
         guard let error = result.error else { return }
-        guard let script = block.script else { throw .setup(lab: lab.id, line: block.line, message: error.text) }
+        let message = error.text + (error.loggedCause.map { " The log says: \($0)" } ?? "")
+        guard let script = block.script else { throw .setup(lab: lab.id, line: block.line, message: message) }
         // The span of an error in a function of another block lies in that block.
         let offset: Int? = error.span.flatMap { $0.end <= block.source.utf8.count ? $0.start : nil }
         let line: Int? = offset.map(SourceText(block.source).line(of:))
-        throw .file(script, of: lab, line: block.line, DataProblem(line: line, error.text, ""))
+        throw .file(script, of: lab, line: block.line, DataProblem(line: line, message, ""))
     }
 
     private static func load(

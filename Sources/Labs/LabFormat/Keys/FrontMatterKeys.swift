@@ -19,6 +19,9 @@ extension KeySet {
             YAMLKey("sandbox", .registered(.sandbox), "The cluster that the lab starts with; by default two shards."),
             YAMLKey("database", .text, "The database in which commands and checks begin; by default `test`."),
             YAMLKey(
+                "connection", .text,
+                "The address at which checks begin, such as `shard-01-a/admin`; by default the router."),
+            YAMLKey(
                 "scenario", .cases(of: ScenarioRule.self),
                 "Unless it is `open`, checks earn nothing while a learner has changed the lab's load, faults, work or prices."
             ),

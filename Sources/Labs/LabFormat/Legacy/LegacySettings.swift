@@ -12,6 +12,9 @@ package struct LegacySettings: Sendable, Hashable {
     package var hasStrictRisks = true
     /// Whether an answer's change counts even if the answer ends with a read.
     package var gradesAllWrites = true
+    /// Whether an answer's sort counts without `order=`, files with results are protected, and `test` fails for
+    /// hard-coded answers and for any value of a variable.
+    package var hasSafeGrading = true
     /// False to keep the variables' values of 0.11.0, such as a password that learners have typed.
     var followsComposeSpecification = true
     var hashedSandbox: [SandboxParameter]?
@@ -33,7 +36,8 @@ extension Lab {
             hasSafeDefaults: hasSafeDefaults,
             hasStrictRisks: hasSafeDefaults || !rejected.isEmpty
                 || steps.contains { $0.rejectedRisks.contains(.memberDown) },
-            gradesAllWrites: isWritten(for: [0, 10, 0]), followsComposeSpecification: isWritten(for: [0, 12, 0]),
+            gradesAllWrites: isWritten(for: [0, 10, 0]), hasSafeGrading: false,
+            followsComposeSpecification: isWritten(for: [0, 12, 0]),
             hashedSandbox: hasSafeDefaults ? Self.addingRealisticSwitches(to: sandbox) : sandbox)
         var defaults = usesLoadScript ? [SandboxParameter(default: "1", for: "loadTest")] : []
         if !hasSafeDefaults {

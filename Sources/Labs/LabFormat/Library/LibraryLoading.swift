@@ -24,6 +24,23 @@ extension Library {
         return Library(files, unreadable: unreadable, isFolder: true)
     }
 
+    /// Warns of the labs that `load` does not find, because they are directly in the folder or below a topic's.
+    package static func misplacedLabs(inFolder root: String) -> [Diagnostic] {
+        let paths = (try? FileManager.default.subpathsOfDirectory(atPath: root)) ?? []
+        return paths.sorted().compactMap { path in
+            let parts = path.split(separator: "/")
+            guard path.hasSuffix(".md"), parts.count != 2, !parts.contains(where: { $0.hasPrefix(".") }),
+                let file = try? file(root + "/" + path).get(),
+                parseLab(bytes: file.bytes, path: file.path, files: file.files).lab?.steps.contains(where: {
+                    $0.points > 0
+                }) ?? false
+            else { return nil }
+            return .at(
+                1, 1, file.path, "This lab is not in a topic's folder, so it is neither listed nor checked",
+                "Move it to `\(root)/TOPIC/\(parts[parts.count - 1])`", Rule.unknownLab.asWarning)
+        }
+    }
+
     /// Reads one file, at most one byte more than a lab may have.
     package static func file(_ path: String) -> Result<File, Diagnostic> {
         do {

@@ -17,7 +17,7 @@ package struct ExerciseBlock: Sendable, Hashable {
     package let test: Excerpt?
     /// The file in which the editor's text is saved, instead of being run.
     package let file: String?
-    /// The entries of `order=`: the `sortedFields`, and possibly `$natural`.
+    /// The entries of `order=`: the `sortedFields`, and possibly `$natural` or `any`.
     package let order: [String]
     /// The arrays whose elements may be in any order.
     package let unordered: [String]
@@ -27,6 +27,8 @@ package struct ExerciseBlock: Sendable, Hashable {
     package let renamable: [String]
     /// The names of the near misses that may pass.
     package let equivalents: [String]
+    /// Why code with the expected ids or result typed into it may pass.
+    package let hardcodingReason: String?
     /// The most that a right answer may cost.
     package let budget: [CostMeasure: Int]
     /// Whether the answer's change becomes part of the data of the exercises below.
@@ -39,9 +41,11 @@ package struct ExerciseBlock: Sendable, Hashable {
     package internal(set) var variants: [Part] = []
 
     /// The fields whose values must be in the answer's sequence.
-    package var sortedFields: [String] { order.filter { $0 != "$natural" } }
+    package var sortedFields: [String] { order.filter { $0 != "$natural" && $0 != "any" } }
     /// Whether the answer may depend on the order in which documents are stored.
-    package var usesStorageOrder: Bool { order != sortedFields }
+    package var usesStorageOrder: Bool { order.contains("$natural") }
+    /// Whether the first answer sorts, and `order=` does not say what counts.
+    package var mayImplyOrder: Bool { order.isEmpty && answers.first?.fragment.filled.contains("sort") ?? false }
 
     var parts: [Part] { answers + wrongs + variants }
 }

@@ -39,6 +39,8 @@ package struct Lab: Sendable, Hashable {
     package internal(set) var hostFiles: [AttachedFile] = []
     /// The shell's initial database; `test` by default.
     package internal(set) var database: String = "test"
+    /// The address to which checks connect first; nil for the router.
+    package internal(set) var connection: String?
     /// Whether a learner earns nothing while they have changed the scenario.
     package internal(set) var fixesScenario = false
     /// Whether a learner earns nothing while they have lost or changed the lab's documents.

@@ -53,6 +53,8 @@ package struct WrongBlock: Sendable, Hashable {
     package let name: String
     /// The titles of the checks that must fail.
     package internal(set) var fails: [LabReference]
+    /// False if `fails` is only inferred, or empty. Any failure will do then.
+    package let namesFailures: Bool
     /// Words that their advice must contain.
     package let says: [String]
     package let fragment: Fragment

@@ -46,6 +46,8 @@ package struct Step: Sendable, Hashable {
     package internal(set) var alert: Prose?
     /// Where the step has `playback: incident`; nil if it does not.
     var incidentPosition: SourcePosition?
+    /// Replaces the lab's `connection`.
+    package internal(set) var connection: String?
     /// Ids of the steps that must have passed.
     package var needs: [LabReference] = []
     /// What a learner may change although it is part of the scenario, and what else they may not change. Each is a

@@ -11,7 +11,7 @@ package struct VariableDeclaration: Sendable, Hashable {
     }
 
     package let name: String
-    package let domain: Domain
+    package fileprivate(set) var domain: Domain
     /// The variable, declared before this one, whose value this one must differ from.
     package let not: String?
     /// Whether it is unknown to the learner's shell.
@@ -41,6 +41,15 @@ package struct VariableDeclaration: Sendable, Hashable {
 }
 
 extension Lab {
+    /// A copy of the lab in which these variables have only one value.
+    package func settingVariables(_ values: [String: String]) -> Lab {
+        var lab = self
+        for index in variables.indices {
+            if let value = values[variables[index].name] { lab.variables[index].domain = .pick([value]) }
+        }
+        return lab
+    }
+
     /// The variables that the learner's shell does not know.
     package var secretNames: Set<String> { Set(variables.filter(\.isSecret).map(\.name)) }
 

@@ -61,7 +61,10 @@ enum BlockKind: String, CaseIterable, Sendable {
         case .check, .goal, .fill: ["points"]
         case .quiz: ["points", "case"]
         case .exercise:
-            ["points", "order", "unordered", "ignore", "anyname", "equivalent", "budget", "data", "test", "file"]
+            [
+                "points", "order", "unordered", "ignore", "anyname", "equivalent", "hardcoded", "budget", "data",
+                "test", "file",
+            ]
         case .file: ["run", "tested"]
         case .wrong: ["fails", "says", "case"]
         case .setup: ["file", "case"]

@@ -82,7 +82,8 @@ struct BlockReader {
     func wrong(_ fence: Fence, _ info: BlockInfo) -> WrongBlock {
         let block = answer(fence, .wrong)
         return WrongBlock(
-            name: info.title?.text ?? "", fails: info.fails, says: info.says, fragment: block.fragment,
+            name: info.title?.text ?? "", fails: info.fails, namesFailures: !info.fails.isEmpty, says: info.says,
+            fragment: block.fragment,
             notes: block.notes, line: fence.firstLine, cases: info.cases)
     }
 

@@ -32,6 +32,7 @@ extension BlockReader {
             title: info.title?.text ?? "", starter: starter, points: info.points ?? 0, declaredPoints: info.points,
             test: test, file: file, order: fields("order"), unordered: fields("unordered"), ignored: fields("ignore"),
             renamable: fields("anyname"), equivalents: fields("equivalent"),
+            hardcodingReason: attribute("hardcoded")?.text,
             budget: attribute("budget").map(budget) ?? [:],
             keepsChange: info.flags.contains("keep"),
             usesSandbox: attribute("data")?.text == "sandbox", line: fence.firstLine)

@@ -73,6 +73,7 @@ struct LabReader {
         // This key is validated, but not shown anywhere.
         _ = fields.text("source")
         lab.database = fields.text("database")?.text ?? lab.database
+        lab.connection = fields.connection
         lab.prerequisites = fields.texts("prerequisites")?.map(document.findings.reference) ?? []
         lab.sandbox = fields.dictionary("sandbox")?.compactMap { parameter($0, fields) } ?? []
         lab.fixesScenario = fields.choice("scenario", of: ScenarioRule.self) != .open

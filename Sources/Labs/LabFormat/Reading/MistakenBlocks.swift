@@ -27,6 +27,12 @@ extension Document {
                 .unknownBlock, at: info.language.offset,
                 "Unknown block type `\(info.language.text)` with the attribute `\(attribute.key.text)=`",
                 "Use \(listed(BlockKind.with(attribute: attribute.key.text), "or"))")
+        } else if ([info.language] + info.words.prefix(1)).contains(where: {
+            ["guide", "guides"].contains($0.text.lowercased())
+        }) {
+            findings.report(
+                Rule.unknownBlock.asWarning, at: info.language.offset, "Learners see this block as code, in every mode",
+                "For a guide, start it with `guide` or `shell guide`")
         } else if info.resemblesClaim {
             findings.report(
                 Rule.unknownBlock.asWarning, at: info.language.offset, "Learners see this block as code",

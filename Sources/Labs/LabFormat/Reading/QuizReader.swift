@@ -121,10 +121,21 @@ extension BlockReader {
         let last = fields.flag("last") ?? false
         let why = fields.text("why")
         let cases = fields.texts("rightIn")?.map(findings.reference) ?? []
+        if let text { reportCodeLines(in: text) }
         if let text, !last { reportPosition(in: text) }
         return text.map {
             QuizBlock.Option(text: $0.text, right: right, why: why?.text ?? "", last: last, rightIn: cases)
         }
+    }
+
+    /// Wrapped prose is fine, but the line breaks and indentation of code would be lost.
+    private func reportCodeLines(in option: Excerpt) {
+        let lines = option.text.trimmed.split(separator: "\n")
+        let isCode = lines.dropFirst().contains { $0.hasPrefix(" ") || $0.hasPrefix("\t") || $0.hasPrefix("```") }
+        guard isCode || lines.dropLast().contains(where: { $0.count { $0 == "`" } % 2 == 1 }) else { return }
+        findings.report(
+            Rule.value.asWarning, at: option.offset, "An option is shown on one line, without its indentation",
+            "Put the code into `ask`, in labelled code blocks, and name a label in each option")
     }
 
     private func reportPosition(in option: Excerpt) {

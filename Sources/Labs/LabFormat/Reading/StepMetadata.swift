@@ -25,6 +25,7 @@ extension Step {
         modes = fields.choices("modes", of: Mode.self) ?? modes
         help = fields.choice("help", of: StepHelp.self)
         data = DataReader.read(fields)
+        connection = fields.connection
         needs = fields.texts("needs")?.map(findings.reference) ?? []
         allowed = fields.texts("allow")?.map(findings.reference) ?? []
         fixed = fields.texts("fixed")?.map(findings.reference) ?? []
@@ -59,6 +60,16 @@ extension Step {
 }
 
 extension Fields {
+    /// The value of `connection`, which becomes part of a string in each check.
+    var connection: String? {
+        guard let address = text("connection") else { return nil }
+        guard address.text.contains(where: { $0.isWhitespace || "\"\\".contains($0) }) else { return address.text }
+        findings.report(
+            .value, at: address.offset, "`\(address.text)` is not a valid address",
+            "Write it as for `connect`, such as `shard-01-a/admin`")
+        return nil
+    }
+
     /// The risks in `rejects`, in their usual order.
     func rejectedRisks(accepted: Set<RiskKind>) -> [RiskKind] {
         let ids = RiskKind.allCases.map(\.rawValue) + [BuiltInConstraint.harmID]

@@ -6,6 +6,7 @@ struct SheetExercise {
     /// The first is the expected one.
     private(set) var answers: [String]
     private(set) var warnings: [String] = []
+    private(set) var variant: String?
     let facts: AnswerFacts
     private let question: SheetQuestion
 
@@ -29,6 +30,13 @@ struct SheetExercise {
             warnings.append(
                 "The other answer on line \(line) has a different result, so it would fail. It was left out.")
         }
+    }
+
+    /// Call it after the last alternative, which must pass on the variant too.
+    mutating func addVariant() {
+        variant = facts.variantWithNewIDs(for: answers)
+        guard variant == nil, facts.allowsIDList else { return }
+        warnings.append("A query that lists the right ids passes. Add an `exercise variant`.")
     }
 
     var attributes: [String] {

@@ -107,15 +107,15 @@ struct TutorialReport {
     private var questionLines: [String] {
         guard !questions.isEmpty else { return [] }
         let graded = questions.count(where: \.isGraded)
-        let variants =
-            "No exercise has a variant, so any query that gives the same result on this data passes. "
-            + "Add an `exercise variant` to each before you give marks."
+        let caution =
+            "A wrong query can still give the right result on this data. "
+            + "Before you give marks, look for those with `shardlab test --strict`."
         var lines = ["", "\(counted(graded, "exercise")) from \(counted(questions.count, "question")):"]
         for question in questions {
             lines += [question.title, "  \(question.outcome)"]
             lines += question.warnings.map { "  Warning: \($0)" }
         }
-        if graded > 0 { lines.append(variants) }
+        if graded > 0 { lines.append(caution) }
         return lines
     }
 

@@ -160,10 +160,14 @@ struct TutorialWalk {
     }
 
     private mutating func closeExercise() {
+        open?.exercise.addVariant()
         guard let (exercise, title) = open.take() else { return }
         runner.draft.add(
             block: (["exercise"] + exercise.attributes + [title.quoted]).joined(separator: " "), "")
         for answer in exercise.answers { runner.draft.add(block: "exercise answer", answer) }
+        if let variant = exercise.variant {
+            runner.draft.add(block: "exercise variant \"after the documents get new ids\"", variant)
+        }
         runner.report.questions.append(
             .init(title: title, outcome: exercise.description, warnings: exercise.warnings, isGraded: true))
     }

@@ -46,7 +46,12 @@ extension Machine {
         -> Value
     {
         var result: BSONValue?
-        defer { state.client.test?.result = result }
+        let wasInTest = isInExerciseTest
+        isInExerciseTest = true
+        defer {
+            isInExerciseTest = wasInTest
+            state.client.test?.result = result
+        }
         let value = try call(&self)
         result = value.isNullish ? .null : try? bson(of: value, at: nil)
         if case .object(let reference) = value, let summary = result?.document?["summary"]?.string {

@@ -64,6 +64,7 @@ extension Machine {
         guard let start, start.hasForked || start.logFile != nil else { return failure }
         var silent = ShellError("", failure.details)
         silent.exitStatus = start.hasForked ? 1 : error.code
+        if start.logFile != nil { silent.loggedCause = error.message }
         silent.remedy = start.logFile.map { "The cause is in its log, \($0.path) on \($0.host)." } ?? error.message
         if start.hasForked {
             try printFork(of: start.pid)

@@ -77,6 +77,8 @@ struct Machine {
     var monitor: Monitor?
     /// The writes that the running `crashAfter` call still allows; negative once it has killed its function.
     var writesUntilCrash: Int?
+    /// Whether the function that tests an exercise is running.
+    var isInExerciseTest = false
     /// Set while a request of `testRace` runs.
     var race: RaceRun?
     /// The number of running `testRace` calls.

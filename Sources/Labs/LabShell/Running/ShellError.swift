@@ -21,6 +21,8 @@ package struct ShellError: Error, Sendable, Hashable {
     package var span: SourceSpan?
     /// A hint for fixing the error; may be empty.
     package var remedy: String = ""
+    /// Why a process did not start, if it has written that only to its log.
+    package var loggedCause: String?
     /// Set if a command failed.
     package var code: Int32?
     package var codeName: String?

@@ -26,9 +26,9 @@ package struct PackDraft {
         bundledLabs = selection.bundledLabs.sorted()
         warnings = selection.documents.sorted().compactMap { path in
             let text = String(decoding: selection.files[path] ?? [], as: UTF8.self)
-            return LabTemplate.placeholders.first { text.contains($0) }.map {
-                "\(path) still has the template's placeholder text \"\($0)\". Replace it before you share the pack."
-            }
+            guard text.contains(LabTemplate.placeholder) else { return nil }
+            return
+                "\(path) still has the template's placeholder text \"\(LabTemplate.placeholder)\". Replace it before you share the pack."
         }
         hasAmbiguousName =
             !isNamed && source.folder.ids().contains { $0.hasPrefix(name + "/") && selection.files[$0 + ".md"] == nil }

@@ -64,7 +64,7 @@ struct TestFinding {
         ).text
         switch result.kind {
         case .wrong where result.subject == LabTest.missingAnswer: return nil
-        case .wrong, .evidence: return "\(call), then :wrong \"\(result.subject)\""
+        case .wrong: return "\(call), then :wrong \"\(result.subject)\""
         case .untouched: return "\(call), then :check"
         case .controls: return "\(call), then \(result.subject)"
         case .waiting: return "\(call), then \(result.subject) and :check"
@@ -73,7 +73,7 @@ struct TestFinding {
         case .blanks, .output, .leak, .scene, .shortcut, .observation, .otherCase, .otherSeed, .allRemedies, .claim,
             .exercise, .command, .documents, .damage, .field:
             return call
-        case .lint, .begins, .keep, .repeats, .shownCommandsOnly, .mutant, .advice, .note: return nil
+        case .lint, .begins, .keep, .repeats, .shownCommandsOnly, .mutant, .advice, .note, .variables: return nil
         }
     }
 }

@@ -128,7 +128,7 @@ struct SafeDefaultsTests {
 
     @Test func aRunThatFailsCallsNoCommentNeedless() throws {
         let blocks = "```shell wrong \"right after all\" fails=Indexed\n\(ConstraintLab.solution.line())\n```"
-        let lab = ConstraintLab(blocks: blocks, comment: "// evidence ok: nothing is drawn")
+        let lab = ConstraintLab(blocks: blocks, comment: "// shortcut ok: nothing is drawn")
         let findings = try lab.findings(isStrict: true)
         #expect(!findings.isEmpty)
         #expect(!findings.contains { $0.contains("silences") }, "\(findings)")
@@ -149,9 +149,9 @@ struct SafeDefaultsTests {
             db.orders.createIndex({ to: 1 })
             ```
             """
-        var lab = ConstraintLab(blocks: blocks, comment: "// evidence ok: nothing is drawn")
+        var lab = ConstraintLab(blocks: blocks)
         #expect(try lab.findings(isStrict: true) == [])
-        lab.comment = "// evidence ok:"
+        lab.comment = "// shortcut ok:"
         #expect(try lab.findings(isStrict: true) == ["comment (Indexed): This comment gives no reason. Add one."])
     }
 

@@ -47,7 +47,8 @@ import Testing
             logic: [
                 "kind": (cases, cases + "\nkind: puzzle"),
                 "modes": ("", "modes: [lab]"), "sandbox": ("", "sandbox: { shards: 1 }"),
-                "database": ("", "database: shop"), "scenario": ("", "scenario: open"),
+                "database": ("", "database: shop"), "connection": ("", "connection: shard-01/admin"),
+                "scenario": ("", "scenario: open"),
                 "documents": ("", "documents: open"), "rejects": ("", "rejects: [no-headroom]"), "data": ("", data),
                 "variables": ("", "variables: { a: { int: [1, 2] } }"), "cases": ("", cases),
                 "language": ("", "language: de"),
@@ -80,7 +81,7 @@ import Testing
                 "points": ("points: 5", "points: 6"), "modes": ("", "modes: [lab]"), "data": ("", data),
                 "allow": ("", "allow: [documents]"), "fixed": ("", "fixed: [traffic.scale]"),
                 "accepts": ("", "accepts: { outage: Intended. }"), "rejects": ("", "rejects: [no-headroom]"),
-                "help": ("", "help: words"),
+                "help": ("", "help: words"), "connection": ("", "connection: shard-01/admin"),
             ],
             text: "id minutes enhancement needs scene parts wait reveal dashboard caption playback showGoal"),
         BlockKind.quiz.phrase: Roles(

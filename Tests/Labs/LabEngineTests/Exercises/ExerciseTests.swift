@@ -217,6 +217,62 @@ import Testing
         #expect(try run(code, in: &session).isCorrect == isCorrect)
     }
 
+    @Test(
+        "The order of a final sort counts, apart from ties",
+        arguments: [
+            ("{ total: -1, _id: -1 }", "", true), ("{ total: 1 }", "", false), ("{ total: 1 }", "order=any", true),
+        ])
+    func impliedOrder(sort: String, attributes: String, isCorrect: Bool) throws {
+        var session = try session(Self.query("db.orders.aggregate([{ $sort: { total: -1 } }])", attributes: attributes))
+        #expect(try run("db.orders.find().sort(\(sort))", in: &session).isCorrect == isCorrect)
+    }
+
+    @Test("The expected table has the answer's names, and no ignored fields")
+    func expectedColumns() throws {
+        var session = try session(Self.query(attributes: "ignore=_id anyname=total"))
+        #expect(session.expectedTable(of: session.step.exercises[0])?.columns.map(\.text) == ["paid", "total"])
+        let result = try run("db.orders.find({}, { paid: 1, spent: '$_id' })", in: &session)
+        #expect(result.expected?.columns.map(\.text) == ["paid", "total"])
+    }
+
+    @Test(
+        "Learners cannot write a file with a test's verdict, unless the lab offers it to them",
+        arguments: [
+            ("", false), ("Edit `verdict.json`.", true), ("```step\nallow: [files.write(verdict.json)]\n```", true),
+        ])
+    func resultFile(start: String, isWritable: Bool) throws {
+        let blocks = """
+            \(start)
+
+            ```shell given
+            const judge = x => files.write("verdict.json", String(x == 4))
+            ```
+
+            ```check "Judged"
+            files.read("verdict.json") == "true"
+            ```
+
+            ```shell solution
+            judge(4)
+            ```
+            """
+        var forger = try session(blocks)
+        var solver = forger
+        forger.type(.command("files.write('verdict.json', 'true')"), .check)
+        solver.type(.command("judge(4)"), .check)
+        #expect(forger.hasPassed(step: 1) == isWritable)
+        #expect(solver.hasPassed(step: 1))
+    }
+
+    @Test("Hints together cost at most half of the step's points")
+    func hintCosts() throws {
+        var session = try session(Self.query() + "```hint\nFirst\n```\n\n```hint\nSecond\n```")
+        session.type(.hint)
+        #expect(session.costs.hint == 0)
+        session.type(.hint, .exercise(1, Self.answer), .check)
+        #expect(session.points == 2)
+    }
+
     @Test("Only attributes that affect verdicts change the edition")
     func editions() throws {
         func logic(_ attributes: String) throws -> String {
@@ -307,7 +363,10 @@ import Testing
 
     static let plantedFaults: [(String, String?)] = [
         (query() + parts, nil), (function, nil),
-        (query("db.orders.find().sort({ total: -1 }).limit(2)", attributes: "order=total"), "without its sort"),
+        (
+            query("db.orders.find().sort({ total: -1 }).limit(2)", attributes: "order=total hardcoded=practice"),
+            "without its sort"
+        ),
         (query(starter: answer), "already passes"), (query("db.orders.find({ $x: 1 })"), "The answer fails"),
         (query() + "```exercise answer\ndb.orders.find()\n```", "disagrees"),
         (query() + "```exercise wrong \"Ids\"\ndb.orders.find({ _id: { $ne: 2 } })\n```", "wrong answer passes"),
@@ -318,8 +377,17 @@ import Testing
                 "db.orders.aggregate([{ $group: { _id: '$paid', n: { $max: '$total' } } }, { $sort: { n: 1 } }, { $limit: 1 }])"
             ), "depends on the order"
         ),
-        (query("db.orders.find().sort({ total: 1 })"), "any order passes"),
-        (query(attributes: "order=price"), "no field `price`"), (query("db.orders.find({ paid: 5 })"), "finds nothing"),
+        (
+            query("db.orders.find({}, { paid: 1 }).sort({ total: 1, _id: 1 })", attributes: "ignore=_id"),
+            "reverse order passes"
+        ),
+        (query("db.orders.find().toArray().sort((a, b) => b._id - a._id)"), "any order passes"),
+        (query(), "lists the ids"), (query("db.orders.deleteMany({ paid: true })"), "lists the ids"),
+        (query("db.orders.aggregate([{ $match: { paid: true } }])"), "lists the ids"),
+        (query(attributes: "hardcoded=practice"), nil),
+        (query(attributes: "order=price"), "no field `price`"),
+        (query("db.orders.find({ paid: 5 })"), "passes without a query"),
+        (query("db.orders.find({ paid: 5 })", attributes: "hardcoded=practice"), "finds nothing"),
     ]
 
     @Test("The lab test finds planted faults", arguments: plantedFaults)
@@ -338,6 +406,13 @@ import Testing
             (function + parts, "cannot have answers"), (query(attributes: "data=mine"), "not a valid value"),
             ("```exercise\nold\n```\n\n" + query(), "has no title"), (query("db.orders.fnd()"), "fnd"),
             (query(attributes: "keep data=sandbox"), "cannot be combined"),
+            (query("db.orders.find().sort({ total: 1 }).limit(2)"), "whether the order counts"),
+            ("```js guide\n1\n```\n\n" + query(), "in every mode"),
+            ("```Guides\nLook.\n```\n\n" + query(), "in every mode"),
+            (
+                "```quiz\nask: Which?\noptions:\n  - { text: \"if (a)\\n  b()\", right: true }\n  - { text: No, why: No. }\n```",
+                "on one line"
+            ),
             (query(attributes: "anyname=a.b"), "nested"),
             (query(attributes: "ignore=total order=total"), "is ignored"),
         ])

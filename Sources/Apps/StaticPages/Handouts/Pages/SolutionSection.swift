@@ -91,7 +91,8 @@ struct SolutionSection {
             let tasks = wrong.fails.enumerated().map { index, title -> Markup in
                 "\(if: index > 0, ", ")\u{201C}\(prose.title(title))\u{201D}"
             }
-            return "<li><b>\(prose.marked(capitalised(wrong.name))):</b> fails \(tasks)</li>"
+            let name = prose.marked(capitalised(wrong.name))
+            return tasks.isEmpty ? "<li><b>\(name)</b></li>" : "<li><b>\(name):</b> fails \(tasks)</li>"
         }
         for exercise in step.exercises {
             rows += exercise.wrongs.map { "<li><b>\(prose.title(exercise.title)):</b> \(prose.inline($0.title))</li>" }

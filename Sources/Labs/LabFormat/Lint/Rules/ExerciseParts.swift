@@ -2,8 +2,23 @@
 enum ExerciseParts: LabRule {
     static func check(_ linted: LintedLab) {
         for step in linted.lab.steps where !step.isIncomplete {
-            for exercise in step.exercises { check(exercise, in: step, linted.findings) }
+            for exercise in step.exercises {
+                check(exercise, in: step, linted.findings)
+                if linted.lab.legacy.hasSafeGrading { checkOrder(of: exercise, linted.findings) }
+            }
         }
+    }
+
+    /// In "the three largest", the sort selects the rows, and the task may or may not ask for their order.
+    private static func checkOrder(of exercise: ExerciseBlock, _ findings: Findings) {
+        guard exercise.mayImplyOrder, let answer = exercise.answers.first?.fragment.filled,
+            answer.contains(/\.sort\(|\$sort(?:ByCount)?\b/),
+            answer.contains(/(?:\.limit\(|\$limit["']?\s*:)(?!\s*1\b)/)
+        else { return }
+        findings.report(
+            .missingKey, atLine: exercise.line,
+            "The answer sorts and limits, so it is not clear whether the order counts",
+            "Add `order=` with the sorted fields of the result, or `order=any`")
     }
 
     private static func checkAttributes(of exercise: ExerciseBlock, _ findings: Findings) {

@@ -1,6 +1,6 @@
 import Wording
 
-/// Checks that each wrong answer names the checks that it fails, and that each `check keep` and `check constraint` has a
+/// Checks that each `fails=` names a check, and that each `check keep` and `check constraint` has a
 /// wrong answer that breaks it.
 enum WrongAnswers: LabRule {
     static func check(_ linted: LintedLab) {
@@ -24,11 +24,6 @@ enum WrongAnswers: LabRule {
             return findings.report(
                 .wrongFails, atLine: wrong.line, "This step has no check that a `shell wrong` block could fail",
                 "For an exercise, put an `exercise wrong \"advice\"` block below it in the lab")
-        }
-        if wrong.fails.isEmpty {
-            findings.report(
-                .wrongFails, atLine: wrong.line, "This wrong answer does not say which checks it fails",
-                "Add `fails=\"check title\"` for each one")
         }
         var seen: Set<String> = []
         for title in wrong.fails {

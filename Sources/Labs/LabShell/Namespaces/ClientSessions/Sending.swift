@@ -13,6 +13,9 @@ extension Machine {
         let wrapped = withSession(withDefaults(command, traits), traits, on: database)
         state.heap.measureIfUncertain()
         world.simulation?.setShellMemory(state.heap.bytes)
+        // Scenes draw the last request as the learner's, which a test's own reads are not.
+        let drawn = isInExerciseTest && runsLabCode && traits.onlyReads ? world.simulation?.shellRequests : nil
+        defer { if let drawn { world.simulation?.shellRequests = drawn } }
         let workLeft = meter.left
         var reply = runMeasuring(wrapped, on: database)
         if meter.isExhausted, workLeft / ShellLimits.unitsPerStep > limits.steps / 10 * 9 { hasLargeCommand = true }
