@@ -48,10 +48,11 @@ REQUIRED_IN_FOLDER = {
     "manual": ["test_authoring.py", "test_examples.py"],
     "editors": ["test_workflow.py"],
     "authoring": ["test_converting.py"],
-    "exercises": ["test_class.py"],
-    "puzzles": ["test_class.py"],
-    "lessons": [r"test_on_call\.py::test_(an_exam|a_harmful|time_spent|first_commands)"],
-    "journeys": ["test_roles.py"],
+    "hosts": ["test_bash.py"],
+    "exercise_blocks": ["test_class.py"],
+    "puzzle_labs": ["test_class.py"],
+    "lab_claims": [r"test_on_call\.py::test_(an_exam|a_harmful|time_spent|first_commands)"],
+    "first_use": ["test_roles.py"],
 }
 
 # What a level prints after its summary.

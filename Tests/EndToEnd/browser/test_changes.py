@@ -1,7 +1,7 @@
 """The tables of an exercise that writes."""
 
 import pytest
-from exercises.sheet import exercise, lab_text
+from exercise_blocks.sheet import exercise, lab_text
 from support.visitor import Visitor
 
 from .samples import serve, write_lab

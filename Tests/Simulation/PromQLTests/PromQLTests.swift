@@ -1,7 +1,7 @@
 import PromQL
 import Testing
 
-/// Tests/EndToEnd/lessons/test_promql.py compares results with Prometheus 2. These tests cover where version 3 differs.
+/// Tests/EndToEnd/lab_claims/test_promql.py compares with Prometheus 2. These tests cover where version 3 differs.
 @Suite struct PromQLTests {
     /// A sample every 10 s from time 0; nil is a stale marker.
     private static func series(_ name: String, _ values: [Double?], _ labels: [(String, String)] = []) -> TimeSeries {

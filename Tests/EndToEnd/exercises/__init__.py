@@ -1,1 +1,0 @@
-"""Query exercises at a terminal, in a class and in handouts, without a browser."""

@@ -1,0 +1,1 @@
+"""The simulated hosts of a sandbox: their shell, programs, containers and configuration files."""
