@@ -50,9 +50,10 @@ db.items.insertMany([{ _id: 1 }, { _id: 2 }])
 """
 
 
-def serve(program: Program, *options: object, workers: int = 1) -> Server:
+def serve(program: Program, *options: object, workers: int = 1, opens_class: bool = True) -> Server:
     """The server stores its data in the folder `data`. Each worker takes as long to start as the server itself."""
-    return Server(program, "serve", "--data-dir", program.folder / "data", "--workers", workers, *options)
+    return Server(program, "serve", "--data-dir", program.folder / "data", "--workers", workers, *options,
+                  opens_class=opens_class)
 
 
 def bundled_labs() -> list[str]:

@@ -3,6 +3,7 @@
 import html
 import re
 
+import pytest
 from support.visitor import Visitor
 
 from .samples import SHARED, serve, write_lab
@@ -29,9 +30,9 @@ db.items.insertOne({ price: 1 })
 """
 
 
-def work(site, number, lab, *lines):
+def work(site, number, lab, *lines, at="/name"):
     learner, path = Visitor(site.port), f"/labs/{lab}"
-    learner.post("/name", {"name": f"Participant {number}"})
+    learner.post(at, {"name": f"Participant {number}"})
     for version, line in enumerate(lines):
         learner.post(path, {"do": "line", "line": line, "n": version})
 
@@ -45,18 +46,23 @@ def listed(page):
     return [(int(count), html.unescape(text)) for count, text in re.findall(r'"figure">(\d+).*?"text">([^<]*)', page)]
 
 
-def test_the_lesson(browser, shared_site, screenshot, assert_accessible):
-    staff = browser.person(shared_site.address, height=720, cards=True)
+@pytest.fixture
+def new_site(program):
+    with serve(program, *SHARED, opens_class=False) as server:
+        yield server
+
+
+def test_the_lesson(browser, new_site, screenshot, assert_accessible):
+    staff = browser.person(new_site.address, height=720, cards=True)
     page = staff.page
-    staff.open(shared_site.instructor_link)
-    follow(staff, "Assignments")
-    staff.press("Select none")
+    staff.open(new_site.instructor_link)
+    follow(staff, "Choose labs")
     for title in FIRST, SECOND:
         page.get_by_role("checkbox", name=title).first.check()
     staff.button("Save").first.click()
     follow(staff, "Live")
     follow(staff, "Show on the projector")
-    work(shared_site, 9, "scale-out/overview")
+    work(new_site, 9, "scale-out/overview", at=new_site.join_path)
     follow(staff, "Dashboard, without names")
     with page.expect_popup() as demo:
         follow(staff, "Present")
@@ -68,9 +74,10 @@ def test_the_lesson(browser, shared_site, screenshot, assert_accessible):
     for number, (first, second) in enumerate([
         (unsharded + ranged, []), (unsharded, [":try field=customer"]), (unsharded, [":try field=customer"]), ([], []),
     ]):
-        work(shared_site, number, "mongodb/shard-keys", ":answer 1", ":1", *first,
+        work(new_site, number, "mongodb/shard-keys", ":answer 1", ":1", *first,
              'sh.shardCollection("shop.by_hash", { number: "hashed" })', INSERT, ":check", ":next",
-             ":1", ":try field=zip", ":try field=payment", ":check", *second, ":try field=zip order=range")
+             ":1", ":try field=zip", ":try field=payment", ":check", *second, ":try field=zip order=range",
+             at=new_site.join_path)
     staff.open("/classes/1?lab=mongodb/shard-keys")
     screenshot(staff, "class-dashboard")
     assert "A key with" in page.locator(".step-head").nth(3).inner_text()

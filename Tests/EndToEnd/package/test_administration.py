@@ -13,7 +13,7 @@ from support.visitor import Visitor
 
 from .chroot import PATH, Chroot, require_mount_namespaces
 from .test_service import SETTINGS, UNIT, assignments
-from .using import run, serving
+from .using import join_path, run, serving
 
 # A shell would expand a part of it.
 SERVICE_PASSWORD = "Xy$7kQ!z"
@@ -116,8 +116,9 @@ def test_register_back_up_and_restore(machine, kind, request):
         free_port(),
     )
     machine.empty_store(postgres, '"')
-    with machine.service(port):
-        Visitor(port).post("/name", {"name": "Ada Early"})
+    with machine.service(port) as server:
+        path = join_path(server)
+        Visitor(port).post(path, {"name": "Ada Early"})
         for words in ["lti add", "lti update NUMBER", "lti list"]:
             machine.follow("teach/LTI.md", words, NUMBER="1")
         assert f":{port}/lti/" in machine.follow("teach/LTI.md", "lti invite")
@@ -125,7 +126,7 @@ def test_register_back_up_and_restore(machine, kind, request):
             r"key (\S+)\.", machine.follow("teach/LTI.md", "lti rotate-key")
         )[1]
         machine.follow("operate/Stores.md", "admin backup")
-        Visitor(port).post("/name", {"name": "Bo Late"})
+        Visitor(port).post(path, {"name": "Bo Late"})
 
     [backup] = (machine.path / "var/backups/shardlab").iterdir()
     machine.empty_store(postgres, "'")

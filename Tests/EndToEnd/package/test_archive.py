@@ -57,6 +57,6 @@ def install_and_use(archive, root, store):
     root.run("shardlab", "add", PACK.name)
     port = free_port()
     options = ["--host=127.0.0.1", f"--port={port}", "--drain=0"]
-    with serving(root.command("shardlab", "serve", *options, SHARDLAB_STORE=store), port):
-        use_server(port)
+    with serving(root.command("shardlab", "serve", *options, SHARDLAB_STORE=store), port) as server:
+        use_server(server, port)
     assert "bo" in root.run("shardlab", "learners", "list", "--store", store)

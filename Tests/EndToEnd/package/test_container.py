@@ -69,11 +69,11 @@ def test_services_work_together(image, postgres):
     with contextlib.ExitStack() as running:
         for name in ["server1", "server2"]:
             words = entry_point + [local(word, ports[name]) for word in found[name]["command"]]
-            running.enter_context(serving(image.root.command(*words, **variables(name)), ports[name]))
+            server = running.enter_context(serving(image.root.command(*words, **variables(name)), ports[name]))
             image.root.run(*(local(word, ports[name]) for word in health_check))
         proxy = [require("haproxy"), "-f", found["proxy"]["volumes"][0]["source"]]
         environment = variables("proxy") | {"SHARDLAB_LISTEN": f"127.0.0.1:{ports['proxy']}"}
         running.enter_context(serving(proxy, ports["proxy"], env=environment))
-        use_server(ports["proxy"])
+        use_server(server, ports["proxy"])
     link = output(*image.root.command("shardlab", "learners", "link", "--instructor", **variables("server1")))
     assert url + "me/" in link

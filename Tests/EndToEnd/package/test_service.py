@@ -53,6 +53,6 @@ def test_command_of_the_unit(image):
         command = service.command(*words, writable=[state, "/tmp"], NOTIFY_SOCKET=f"@shardlab-{port}")
         with serving(command, port) as server:
             assert b"READY=1" in systemd.recv(1000)
-            use_server(port)
+            use_server(server, port)
     assert server.returncode == 0
     assert f":{port}/me/" in service.run("shardlab", "learners", "link", "--instructor", "--data-dir", state)

@@ -2,6 +2,7 @@
 
 import contextlib
 import json
+import re
 import subprocess
 from collections.abc import Callable, Iterator
 from typing import Any
@@ -48,7 +49,7 @@ def serving(command: list, port: int, **options: Any) -> Iterator[subprocess.Pop
         except NoResponse:
             return False
 
-    process = subprocess.Popen(list(map(str, command)), stdout=subprocess.DEVNULL, **options)
+    process = subprocess.Popen(list(map(str, command)), stdout=subprocess.PIPE, text=True, **options)
     try:
         eventually(is_ready, f"{command} to become ready")
         yield process
@@ -57,12 +58,19 @@ def serving(command: list, port: int, **options: Any) -> Iterator[subprocess.Pop
     finally:
         process.kill()
         process.wait(TIMEOUT)
+        process.stdout.close()
 
 
-def use_server(port: int) -> None:
+def join_path(server: subprocess.Popen) -> str:
+    """Reads the path with the join code from the server's output, which works only once."""
+    line = next(line for line in server.stdout if line.startswith("Learners can join"))
+    return re.search(r"/join/\S+", line)[0]
+
+
+def use_server(server: subprocess.Popen, port: int) -> None:
     """Joins the class and enters a command, which needs a worker. The key set needs OpenSSL."""
     visitor = Visitor(port)
-    visitor.post("/name", {"name": "bo"})
+    visitor.post(join_path(server), {"name": "bo"})
     visitor.post(f"/labs/{LAB}", {"n": 0, "do": "line", "line": "1234 * 1001"})
     assert "1235234" in visitor.get(f"/labs/{LAB}")
     assert json.loads(visitor.get("/lti/jwks"))["keys"][0]["alg"] == "RS256"

@@ -8,7 +8,7 @@ import shutil
 import sqlite3
 
 import pytest
-from support.learners import LAB, LAB_PATH, SOLUTION, zipped
+from support.learners import HOMEWORK, LAB, LAB_PATH, PRACTICE, SOLUTION, zipped
 from support.paths import RELEASED
 from support.server import Server
 from support.visitor import Visitor
@@ -17,8 +17,12 @@ from support.waiting import TIMEOUT, eventually
 from .sample import CASES, EXAM, PATH, PUZZLE, PUZZLE_TEXT, Player, case_in
 
 
+@contextlib.contextmanager
 def serve(program, *store):
-    return Server(program, "serve", "--host", "127.0.0.1", "--workers", 1, *(store or ("--data-dir", "data")))
+    """The sample puzzle is not a bundled one, so it has to be assigned for practice."""
+    with Server(program, "serve", "--host", "127.0.0.1", "--workers", 1, *(store or ("--data-dir", "data"))) as server:
+        Visitor(server.port).sign_in(server.instructor_link).post(f"/classes/1{PATH}", PRACTICE)
+        yield server
 
 
 @pytest.fixture
@@ -84,19 +88,17 @@ def test_a_released_class_keeps_its_grades_and_courses(program, has_all_labs):
 
 
 @pytest.mark.parametrize("database", ["sqlite", pytest.param("postgres", marks=pytest.mark.rotating)])
-def test_a_puzzle_is_graded_only_while_it_is_assigned(program, request, database):
+def test_a_puzzle_is_graded_only_while_it_is_homework(program, request, database):
     store = ["--store", request.getfixturevalue("postgres").new_database()] if database == "postgres" else []
     with serve(program, *store) as server:
         instructor, ada = Visitor(server.port).sign_in(server.instructor_link), Player(server.port).join("Ada")
         ada.solve()
-        labs = ticked(instructor)
-        assert LAB in labs and PUZZLE not in labs and PUZZLE not in grades(instructor)[0]
-        select(instructor, [*labs, PUZZLE])
+        assert PUZZLE not in grades(instructor)[0]
+        instructor.post(f"/classes/1{PATH}", HOMEWORK)
         assert [row[PUZZLE] for row in grades(instructor)] == ["10", "10"]
         assert "Assigned labs" in ada.get("/") and "1 of 4 solved without hints" in ada.page()
-        select(instructor, labs)
+        select(instructor, [LAB])
         assert PUZZLE not in grades(instructor)[0]
-        assert "All labs, including those added later" in instructor.get("/classes/1/labs")
         assert skills(instructor) == {"Ada": "solved without hints in 1 of 4 cases"}
 
 
@@ -106,14 +108,12 @@ def test_an_uploaded_puzzle_is_not_assigned(server, instructor):
     eventually(lambda: 'value="own/fruit"' in instructor.get("/classes/1/labs"), "the pack's check", interval=0.2)
     ada = Player(server.port).join("Ada")
     ada.path = "/labs/own/fruit"
-    ada.solve()
-    assert "own/fruit" not in ticked(instructor) and "own/fruit" not in grades(instructor)[0]
-    assert table(instructor.get("/classes/1/skills.csv"))[0]["own/fruit"] == "solved without hints in 1 of 4 cases"
-
-    instructor.post("/classes", {"do": "create", "name": "Evening"})
-    instructor.upload("/classes/2/packs", "pack", "own.zip", zipped("own/fruit"))
-    eventually(lambda: 'value="own/fruit" checked' in instructor.get("/classes/2/labs"), "a lab with its id", interval=0.2)
     assert "own/fruit" not in ticked(instructor)
+    ada.request("GET", ada.path, status=404)
+    instructor.post(f"/classes/1{ada.path}", PRACTICE)
+    ada.solve()
+    assert "own/fruit" not in grades(instructor)[0]
+    assert table(instructor.get("/classes/1/skills.csv"))[0]["own/fruit"] == "solved without hints in 1 of 4 cases"
 
 
 def test_the_table_of_a_scripted_class(program, server, instructor):

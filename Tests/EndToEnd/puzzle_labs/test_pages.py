@@ -2,16 +2,16 @@
 
 import pytest
 from support.accessibility import assert_accessible
-from support.server import Server
 
 from .sample import CASES, PATH, case_in
+from .test_class import serve
 
 SCREENS = [(320, "dark")]
 
 
 @pytest.mark.rotating
 def test_four_cases_in_a_row(program, browser):
-    with Server(program, "serve", "--host", "127.0.0.1", "--workers", 1, "--data-dir", "data") as server:
+    with serve(program) as server:
         person = browser.person(server.address, "Ada", cards=True)
         person.open(PATH)
         solved = []

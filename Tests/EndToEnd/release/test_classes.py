@@ -3,6 +3,7 @@
 If a release continued the store of the one before, its folder may omit the files that stayed the same.
 """
 
+import contextlib
 import csv
 import html
 import io
@@ -10,10 +11,12 @@ import json
 import lzma
 import re
 import shutil
+import sqlite3
 from itertools import pairwise
 from urllib.parse import urlencode
 
 import pytest
+from support.learners import LAB, write_lab
 from support.paths import LAB_IDS, RELEASED
 from support.rotation import LONG_PERIOD
 from support.server import Server
@@ -233,6 +236,25 @@ def test_links_join_codes_and_grades_are_the_same(server, folder):
             new, old = (list(csv.reader(io.StringIO(text, newline=""))) for text in (new, old))
             new = [row[:len(old[0])] for row in new if row[5] != "0" or row in old]
         assert new == old, file.name
+
+
+def test_classes_keep_their_labs_and_admission(program, server, folder):
+    with contextlib.closing(sqlite3.connect(f"file:{folder}/progress.sqlite?immutable=1", uri=True)) as old:
+        classes = old.execute("SELECT id, admission, has_all_labs FROM class").fetchall()
+        assignments = old.execute("SELECT class, lab FROM assignment").fetchall()
+    write_lab(program.folder)
+    server.stop()
+    administrator = signed_in(server.start().wait_until_ready(), folder, "(administrator)")
+    for number, admission, has_all_labs in classes:
+        assert f'value="{admission}" checked' in administrator.get(f"/classes/{number}/settings")
+        page = administrator.get(f"/classes/{number}/labs")
+        selected = set(re.findall(r'name="lab" value="([^"]*)" checked', page))
+        expected = {lab for owner, lab in assignments if owner == number}
+        if has_all_labs:
+            expected |= {lab for lab in LAB_IDS if not lab.startswith("puzzles/")}
+        assert selected & set(LAB_IDS) == expected & set(LAB_IDS)
+        assert f'value="{LAB}"' in page
+        assert LAB not in selected
 
 
 def test_verify_and_class_report_the_grades(program, store, folder):

@@ -3,7 +3,7 @@
 import concurrent.futures
 
 import pytest
-from support.learners import LAB_PATH, RUNAWAY, write_lab, zipped
+from support.learners import HOMEWORK, LAB_PATH, RUNAWAY, write_lab, zipped
 from support.program import Program
 from support.waiting import eventually
 
@@ -109,6 +109,8 @@ def test_pack_upload(instructor, learner):
     path = instructor.upload("/classes/1/packs", "pack", "uploaded.zip", zipped("uploaded/shop")).headers["Location"]
     eventually(lambda: instructor.get(f"{path}/progress") == "", "the check of the pack")
     assert all(">Available<" in page for page in twice(instructor, path))
+    twice(learner, learner.path, status=404)
+    instructor.post(f"/classes/1{learner.path}", HOMEWORK)
     learner.insert()
     learner.insert()
     learner.assert_items_are_stored_once()

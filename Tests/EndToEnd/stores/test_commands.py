@@ -5,7 +5,7 @@ import re
 import shlex
 from pathlib import Path
 
-from support.learners import LAB, SOLUTION, Learner, zipped
+from support.learners import HOMEWORK, LAB, SOLUTION, Learner, zipped
 from support.postgres import PASSWORD
 from support.visitor import Visitor
 from support.waiting import eventually
@@ -47,6 +47,7 @@ def test_server_checks_and_grades_an_uploaded_pack(program, url):
         pack = zipped("uploaded/shop")
         page = instructor.upload("/classes/1/packs", "pack", "uploaded.zip", pack).headers["Location"]
         eventually(lambda: not instructor.get(page.partition("?")[0] + "/progress"), "the check of the pack")
+        instructor.post("/classes/1/labs/uploaded/shop", HOMEWORK)
 
         learner = Learner("Ada").enter(server)
         learner.path = "/labs/uploaded/shop"

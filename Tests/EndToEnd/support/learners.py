@@ -42,6 +42,10 @@ db.items.countDocuments() == 1   // There is no item.
 ```
 """
 
+# The fields of the form for a lab's rules, which also assigns it.
+PRACTICE = {"do": "save", "confirmed": 1, "mode": "lab", "hints": "on", "solutions": "open"}
+HOMEWORK = PRACTICE | {"graded": "on"}
+
 # Where a learner can type. Each is stored in its own way.
 PLACES = ["lab", "copy", "sandbox"]
 LIST_KEPT = "EJSON.stringify(db.kept.find().toArray().map((kept) => kept.item).sort())"

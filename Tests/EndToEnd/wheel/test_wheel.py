@@ -48,8 +48,8 @@ def test_pipx_installs_it_without_root(user, pipx_environment):
 def test_uses_the_systems_libraries_for_postgresql_and_lti(user, pipx_environment, postgres):
     store, port = postgres.new_database(), free_port()
     options = ["--host=127.0.0.1", f"--port={port}", "--drain=0", "--store", store]
-    with serving(["shardlab", "serve", *options], port, **user.options):
-        use_server(port)
+    with serving(["shardlab", "serve", *options], port, **user.options) as server:
+        use_server(server, port)
     assert "bo" in user.run("shardlab", "learners", "list", "--store", store)
 
 

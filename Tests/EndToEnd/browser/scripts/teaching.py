@@ -61,7 +61,7 @@ def save_rules(instructor: Person, **fields: object) -> None:
 
 def join(site: Server) -> None:
     for number in range(1, 5):
-        Visitor(site.port).post("/name", {"name": f"Learner {number}"})
+        Visitor(site.port).post(site.join_path, {"name": f"Learner {number}"})
 
 
 def joining(program: Program, browser: Browser, album: Album) -> None:
@@ -77,11 +77,10 @@ def joining(program: Program, browser: Browser, album: Album) -> None:
 
 
 def lesson(program: Program, browser: Browser, album: Album) -> None:
-    with serve(program, *SHARED) as site:
+    with serve(program, *SHARED, opens_class=False) as site:
         instructor = sign_in(browser, site)
         join(site)
         instructor.open(f"{CLASS}/labs")
-        instructor.press("Select none")
         for title in "Add a shard under load", "Choose a shard key":
             instructor.page.get_by_role("checkbox", name=title).first.check()
         follow(instructor, "Save")
