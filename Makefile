@@ -14,7 +14,7 @@ QUICK_ESTIMATE := The quick build takes 7 to 16 minutes on two cores. $(RESUME)
 UPDATE_TIME := Updating it takes a few seconds, or minutes if the sources have changed.
 export SHARDLAB_COMMIT := $(shell git describe --always --dirty --exclude '*' 2>/dev/null)
 # SwiftPM compiles all manifests again whenever the environment changes, which takes half a minute.
-unexport MAKEFLAGS MFLAGS MAKEOVERRIDES CONTINUE DEADLINE DESTDIR FILTER PREFIX ROTATION SOFT_DEADLINE SUITE_JOBS SUITES TEST
+unexport MAKEFLAGS MFLAGS MAKEOVERRIDES CONTINUE DESTDIR FILTER PREFIX SUITE_JOBS SUITES TEST
 
 DEMO = data=$$(mktemp -d); trap 'rm -rf "$$data"' EXIT; failed=0; \
 	for lab in overview setup execute; do \
@@ -97,10 +97,8 @@ build-tests: build
 	@SHARDLAB_TESTS=$${SHARDLAB_TESTS:-all} .ci/build release ShardLabPackageTests
 
 # SUITES='browser lti' runs only these suites, and CONTINUE=1 only those that have not passed on this commit.
-# `.ci/test --help` explains the other variables.
-SELECTION = $(if $(CONTINUE),--continue) $(if $(SUITE_JOBS),--jobs $(SUITE_JOBS)) \
-	$(if $(DEADLINE),--deadline $(DEADLINE)) $(if $(SOFT_DEADLINE),--soft-deadline $(SOFT_DEADLINE)) \
-	$(if $(ROTATION),--rotation $(ROTATION)) $(SUITES)
+# SUITE_JOBS is how many run at a time.
+SELECTION = $(if $(CONTINUE),--continue) $(if $(SUITE_JOBS),--jobs $(SUITE_JOBS)) $(SUITES)
 
 lint:
 	@.ci/toolchain

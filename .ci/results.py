@@ -7,9 +7,8 @@ from enum import Enum
 
 SKIPPED_IN_PYTEST = re.compile(r"SKIPPED \[(?P<count>\d+)\] \S+: (?P<reason>.*)")
 SKIPPED_IN_SWIFT = re.compile(r'➜ Test .*? skipped(?:\.|: "(?P<reason>.*)")$')
-# pytest's summary, Swift Testing, `shardlab test`, and the swarms and the fuzzer.
-FAILED_TEST = re.compile(r"(FAILED|ERROR) \S+::|✘ |.* \d+ of [\d,]+ tests? failed|seed \d+(:| failed)")
-FAILURE_IN_PYTEST_PROGRESS = re.compile(r"[.sxX]*[FE][.sxXFE]*( +\[ *\d+%\])?$")
+# pytest's summary, Swift Testing, and `shardlab test`.
+FAILED_TEST = re.compile(r"(FAILED|ERROR) \S+::|✘ |.* \d+ of [\d,]+ tests? failed")
 PASSED_OR_SKIPPED_TEST = re.compile(r"[✔➜] ")
 # The arguments of a test case can span several lines.
 STARTED_TEST = re.compile(r"^◇ .*? started\.$", re.DOTALL | re.MULTILINE)
@@ -17,8 +16,6 @@ STARTED_SWIFT_TEST = re.compile(r"^◇ Test (?!run |case )(.*) started\.$", re.M
 ENDED_SWIFT_TEST = re.compile(
     r"^\S+ Test (?!run )(.*?)(?: with \d+ test cases?)? (?:passed|failed) after \d", re.MULTILINE)
 PASSED_IN_PYTEST = re.compile(r"\b\d+ passed\b")
-# .ci/run sets the deadline to this minute of its run, so the deadline tells when it started.
-DEADLINE_MINUTE = 87
 # The summary repeats this many lines about the failed tests of a suite, because a log may be cut to its end.
 MAX_REPEATED_FAILURES = 4
 
@@ -27,8 +24,6 @@ class Status(Enum):
     PASSED = "ok"
     FAILED = "FAILED"
     SKIPPED = "skipped"
-    # The required sample passed, and the time ran out before all other tests had run.
-    PARTIAL = "partial"
 
 
 @dataclass(frozen=True)
@@ -46,22 +41,6 @@ class Result:
         return f"{self.status.value:<8}  {self.name:<18} {times:>18}  {self.summary[:110]}".rstrip()
 
 
-def combine(batches: list[tuple[Result, int]], unit: str) -> Result:
-    """The result of a suite, from the result and the number of tests of each batch."""
-    results = [result for result, _ in batches]
-    total = sum(count for _, count in batches)
-    finished = sum(count for result, count in batches if result.status == Status.PASSED)
-    status = Status.PASSED if finished == total else Status.PARTIAL
-    summary = f"{finished} of {total} {unit} ran"
-    if failures := [result.summary for result in results if result.status == Status.FAILED]:
-        status = Status.FAILED
-        summary += f" in batches that passed; {failures[0]}"
-    return Result(
-        results[0].name, status, summary, sum(result.seconds or 0 for result in results),
-        sum(result.cpu_seconds for result in results), sum((result.skipped_tests for result in results), Counter()),
-        [line for result in results for line in result.failed_tests])
-
-
 class Output:
     def __init__(self, text: str) -> None:
         self.text: str = text
@@ -74,10 +53,6 @@ class Output:
     @property
     def failed_tests(self) -> list[str]:
         return [line for line in self.lines if FAILED_TEST.match(line)]
-
-    @property
-    def has_failed_test(self) -> bool:
-        return bool(self.failed_tests) or any(FAILURE_IN_PYTEST_PROGRESS.match(line) for line in self.lines)
 
     @property
     def has_only_skipped(self) -> bool:
@@ -115,14 +90,8 @@ def print_summary(results: list[Result], seconds: float) -> None:
             print(f"{'':10}{line[:200]}")
     names = {status: [result.name for result in results if result.status == status] for status in Status}
     passed = names.pop(Status.PASSED)
-    parts = [f"{len(passed)} of {len(results)} passed{' in full' if names[Status.PARTIAL] else ''}"]
+    parts = [f"{len(passed)} of {len(results)} passed"]
     parts += [f"{status.value.lower()}: {' '.join(names[status])}" for status in names if names[status]]
     cpu_seconds = sum(result.cpu_seconds for result in results)
     total = Result("total", Status.FAILED if names[Status.FAILED] else Status.PASSED, "", seconds, cpu_seconds)
     print(f"{total}  {'; '.join(parts)}", flush=True)
-
-
-def print_end_of_samples(end: float, deadline: float) -> None:
-    """Both arguments are Unix times."""
-    minute = DEADLINE_MINUTE - (deadline - end) / 60
-    print(f"The required samples ended at minute {minute:.0f}; their deadline is minute {DEADLINE_MINUTE}.")

@@ -14,11 +14,10 @@ from support.browser import Browser, launch_chromium  # noqa: E402
 from support.paths import BUILD  # noqa: E402
 from support.postgres import Postgres  # noqa: E402
 from support.program import Program  # noqa: E402
-from support.rotation import is_due, seed_of  # noqa: E402
 
 
 def pytest_addoption(parser):
-    parser.addoption("--all", action="store_true", help="run every test in full instead of a seeded sample")
+    parser.addoption("--all", action="store_true", help="also run the slow tests, and use full sizes")
     parser.addoption("--seed", type=int, default=1, help="the seed of samples and random choices (default: 1)")
     parser.addoption("--program", type=Path, default=BUILD / "shardlab", help="the shardlab to test")
     parser.addoption("--screenshots", type=Path, help="the folder in which browser tests save screenshots")
@@ -27,6 +26,8 @@ def pytest_addoption(parser):
 
 
 def pytest_configure(config):
+    if not config.option.all and not config.option.markexpr:
+        config.option.markexpr = "not slow"
     # A background job starts with these signals ignored, and its children would inherit that. With a handler, they
     # get the default action. The interrupt also makes pytest tear down its fixtures, and so stop their servers.
     for number in (signal.SIGINT, signal.SIGQUIT, signal.SIGTERM):
@@ -35,12 +36,6 @@ def pytest_configure(config):
 
 def pytest_report_header(config):
     return f"seed: {config.getoption('seed')}, program: {config.getoption('program')}"
-
-
-def pytest_collection_modifyitems(config, items):
-    if not config.getoption("all"):
-        config.hook.pytest_deselected(items=[item for item in items if not is_due(item)])
-        items[:] = filter(is_due, items)
 
 
 def pytest_keyboard_interrupt():
@@ -113,4 +108,4 @@ def sample(pytestconfig):
 @pytest.fixture
 def rng(request):
     """A random generator that depends only on the test's name and seed."""
-    return random.Random(f"{request.node.name} {seed_of(request.node)}")
+    return random.Random(f"{request.node.name} {request.config.getoption('seed')}")

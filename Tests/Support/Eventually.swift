@@ -4,7 +4,7 @@ package import Testing
 /// How long a test waits for a thread, a process or a socket. Only a failing test should ever reach it.
 ///
 /// A suspended test may not resume until others have finished, which can take minutes on a busy machine. The timeout is
-/// shorter than the silence after which `.ci/test` stops a suite.
+/// shorter than the silence after which `make test-all` stops a suite.
 package let testTimeoutSeconds = 25 * 60
 
 /// Polls until the condition is true. Otherwise the test fails with "Timed out waiting for `what`".

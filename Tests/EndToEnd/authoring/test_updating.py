@@ -54,7 +54,6 @@ def random_lab(rng: random.Random, endings: list[str]) -> tuple[str, str]:
     return text, pattern
 
 
-@pytest.mark.reseeded
 @pytest.mark.parametrize("endings", [["\n"], ["\r\n"], ["\r"], ["\n", "\r\n", "\r"]], ids=["LF", "CRLF", "CR", "mixed"])
 def test_every_byte_outside_stale_outputs_stays(author, rng, request, endings):
     for _ in range(50 if request.config.getoption("all") else 5):

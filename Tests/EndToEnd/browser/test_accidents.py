@@ -76,7 +76,7 @@ def test_restart(learner):
     restart_and_resume(learner())
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 def test_restart_without_scripts(learner):
     """A learner can restart a lab and resume the earlier attempt without JavaScript."""
     restart_and_resume(learner(java_script_enabled=False))

@@ -270,7 +270,7 @@ def test_a_chosen_option_counts_without_pressing_answer(start):
     assert person.card.locator("dd").all_inner_texts() == ["Sixty", "Three"]
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 def test_a_refused_prediction_is_sent_once(start):
     person = start(reduced_motion="reduce")
     sent = []

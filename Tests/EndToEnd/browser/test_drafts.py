@@ -107,7 +107,7 @@ def test_late_and_lost_responses_are_no_conflict(person):
     assert stored_text(person) == "One more"
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 def test_check_saves_the_answer_in_a_preview(browser, program):
     """A preview stores nothing, so it has no drafts."""
     with Server(program, "preview", write_lab(program.folder, LAB)) as preview:

@@ -4,14 +4,14 @@ import pytest
 from support.accessibility import findings
 from support.browser import Person
 from support.program import Program
-from support.rotation import LONG_PERIOD, cases
+from support.slow import slow_except
 
 from .layout import clutter
 from .samples import bundled_labs, serve
 
 
 def pytest_generate_tests(metafunc):
-    labs = cases(bundled_labs(), always=["scale-up/execute"], period=LONG_PERIOD)
+    labs = slow_except(bundled_labs(), ["scale-up/execute"])
     metafunc.parametrize("lab", metafunc.config.getoption("lab") or labs)
 
 

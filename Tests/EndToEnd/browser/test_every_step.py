@@ -3,7 +3,7 @@
 import pytest
 from support.accessibility import findings
 from support.browser import Person
-from support.rotation import LONG_PERIOD, cases
+from support.slow import slow_except
 
 from .layout import LONG_REPLY, TEXT_PROBLEMS, clutter, out_of_view, resize, unreadable, visible_lines
 from .samples import bundled_labs
@@ -26,7 +26,7 @@ def content_problems(person: Person) -> list[str]:
 
 
 @pytest.mark.timeout(900)
-@pytest.mark.parametrize("lab", cases(bundled_labs(), always=["mongodb/connection-pools"], period=LONG_PERIOD))
+@pytest.mark.parametrize("lab", slow_except(bundled_labs(), ["mongodb/connection-pools"]))
 def test_every_step(learner, screenshot, lab):
     """A learner can see tasks, scene and shell together in every step, and read the scene and a long reply."""
     person = learner()

@@ -34,7 +34,7 @@ def follow_cards(firefox: Firefox) -> int:
     raise AssertionError(f"A card does not end: {text(firefox, CARD)}")
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 def test_first_lab(site, tmp_path):
     """A learner can write a command of several lines in Firefox, follow the cards, and finish a lab."""
     Visitor(site.port).post("/name", {"name": LEARNER})

@@ -25,7 +25,7 @@ def assert_readable(person: Person, when: str) -> None:
     assert not scene.evaluate(TEXT_PROBLEMS), f"{scene.evaluate(TEXT_PROBLEMS)} {when}."
 
 
-@pytest.mark.parametrize(("width", "height"), [pytest.param(390, 844, marks=pytest.mark.rotating), (360, 640)])
+@pytest.mark.parametrize(("width", "height"), [pytest.param(390, 844, marks=pytest.mark.slow), (360, 640)])
 def test_text_size(learner, width, height):
     """A learner can read the scene on a phone, also during a playback, and has room for the card."""
     person = learner(width=width, height=height, reduced_motion="no-preference", **PHONE)

@@ -39,7 +39,7 @@ def start_next_case(person):
     person.page.locator("#bar").get_by_text("Practice").wait_for()
 
 
-@pytest.mark.parametrize("scripts", [pytest.param(True, marks=pytest.mark.rotating), False])
+@pytest.mark.parametrize("scripts", [pytest.param(True, marks=pytest.mark.slow), False])
 def test_the_next_case_is_unseen_unnamed_and_unguided(browser, program, tmp_path, assert_accessible, scripts):
     write_lab(tmp_path, LAB)
     with serve(program, *SHARED) as site:

@@ -58,7 +58,7 @@ def test_playback_is_offered_when_the_server_is_busy(browser, program):
         slider.wait_for()
 
 
-@pytest.mark.full
+@pytest.mark.slow
 def test_queued_input_runs_once_when_the_overload_ends(browser, program):
     count = 3 * len(os.sched_getaffinity(0)) + 2
     with concurrent.futures.ThreadPoolExecutor(count) as pool, serve(program, *SHARED, workers=1) as server:

@@ -279,7 +279,7 @@ def test_a_files_blanks_cannot_be_edited(browser, program):
         expect(blank).to_have_value("majority")
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 def test_plays_the_solutions_of_editors(browser, program, rng):
     write_lab(program.folder, Path(__file__).with_name("exercises-lab.md").read_text())
     assert "an editor" in program.output(*RECORD, "site")

@@ -68,7 +68,7 @@ def test_abandoned_download_does_not_delay_the_shutdown(server):
     assert "still in progress" not in server.log
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 def test_slow_download_is_not_an_idle_connection(server):
     with download(server) as response:
         received = 0

@@ -92,7 +92,7 @@ def test_noisy_learner_does_not_fail_other_requests(serve, sql, sample):
 
 
 @pytest.mark.parametrize(
-    ("strings", "status"), [(25, 200), pytest.param(100, 403, marks=pytest.mark.full)]
+    ("strings", "status"), [(25, 200), pytest.param(100, 403, marks=pytest.mark.slow)]
 )
 def test_progress_in_a_changed_lab_is_replayed_by_a_worker(
     serve, program, sql, strings, status

@@ -16,7 +16,7 @@ from .downloads import files_after, solved_file
 from .haproxy import HAProxy, server_names
 from .peers import from_lab, web_server
 
-pytestmark = pytest.mark.rotating
+pytestmark = pytest.mark.slow
 
 LAB = "patterns/load-balancing"
 ALGORITHMS, ROUTES, CHECKS, SESSIONS = 1, 2, 3, 4

@@ -10,7 +10,7 @@ from support.waiting import eventually
 from .downloads import files_after
 from .haproxy import HAProxy
 
-pytestmark = pytest.mark.rotating
+pytestmark = pytest.mark.slow
 
 LAB = "platform/database-scaling"
 

@@ -14,7 +14,7 @@ from support.waiting import TIMEOUT
 
 from .downloads import every_try, files_after
 
-pytestmark = pytest.mark.rotating
+pytestmark = pytest.mark.slow
 
 BALANCING = "patterns/load-balancing"
 DATABASES = "platform/database-scaling"

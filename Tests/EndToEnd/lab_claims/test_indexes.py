@@ -5,7 +5,7 @@ import pytest
 
 from support.mongodb import RealCluster
 
-pytestmark = pytest.mark.rotating
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(scope="module")

@@ -16,7 +16,7 @@ from support.tools import require
 
 from .downloads import every_try, files_after, solved_file
 
-pytestmark = pytest.mark.rotating
+pytestmark = pytest.mark.slow
 
 LAB = "platform/stress-test"
 ANSWERED = "http_req_duration{expected_response:true}"

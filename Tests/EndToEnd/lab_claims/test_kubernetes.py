@@ -11,7 +11,7 @@ from support.waiting import TIMEOUT
 
 from .downloads import every_try, files_after, solved_file
 
-pytestmark = pytest.mark.rotating
+pytestmark = pytest.mark.slow
 
 LAB = "mongodb/auto-scaling"
 

@@ -5,7 +5,7 @@ from pymongo.errors import OperationFailure
 
 from support.mongodb import PASSWORD, RealCluster, connect
 
-pytestmark = pytest.mark.rotating
+pytestmark = pytest.mark.slow
 
 
 def create_user_without_login(port, name):

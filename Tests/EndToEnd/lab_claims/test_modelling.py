@@ -11,7 +11,7 @@ from pymongo.errors import OperationFailure, PyMongoError
 from support.mongodb import RealCluster, connect
 from support.paths import ROOT
 
-pytestmark = pytest.mark.rotating
+pytestmark = pytest.mark.slow
 
 LAB = (ROOT / "labs/mongodb/modelling.md").read_text()
 TRANSACTION = re.search(r"^function inTransaction.*?^}$", LAB, re.M | re.S)[0]

@@ -8,9 +8,9 @@ from pathlib import Path
 
 import pytest
 
-from support import rotation
 from support.paths import ROOT
 from support.server import Server
+from support.slow import slow_except
 from support.visitor import Visitor
 
 # Each lab's main collection.
@@ -91,7 +91,7 @@ def runbooks(text):
 
 
 @pytest.mark.parametrize(("lab", "case"), [
-    pytest.param(lab, case, marks=pytest.mark.rotating) for lab in OWN_NAMES for case in cases_of(lab)])
+    pytest.param(lab, case, marks=pytest.mark.slow) for lab in OWN_NAMES for case in cases_of(lab)])
 def test_every_runbook_runs_with_the_labs_own_names(program, lab, case):
     shown = runbooks(step_text(program, lab, case, "challenge", step=2))
     assert len(shown) == path_of(lab).read_text().count("```javascript")
@@ -110,7 +110,7 @@ def test_every_runbook_runs_with_the_labs_own_names(program, lab, case):
             assert not failures, title
 
 
-@pytest.mark.parametrize("lab", rotation.cases(OWN_NAMES, always=["slow-queries"]))
+@pytest.mark.parametrize("lab", slow_except(OWN_NAMES, ["slow-queries"]))
 def test_only_the_guided_case_says_where_to_look(program, lab):
     def tabs_named(mode):
         cards = step_text(program, lab, cases_of(lab)[0], mode, step=1).partition("Stop the harm\n")[2]
@@ -142,14 +142,14 @@ def test_time_spent_looking_is_not_counted_as_harm(program):
     assert "14 of 14 points" in check_repair(program, "slow-queries", "new-filter", [*lines, 'switchOn("Others bought")'])
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 def test_scaling_up_makes_room_for_resharding_and_has_to_be_undone(program):
     scaled = ['setTier("M40")', 'sh.reshardCollection("shop.orders", { parcel: "hashed" })']
     assert "only hide the cause" in check_repair(program, "slow-queries", "scatter-gather", scaled)
     assert PASSED in check_repair(program, "slow-queries", "scatter-gather", [*scaled, 'setTier("M30")'])
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 def test_checkouts_can_be_repaired_after_every_emergency_measure(program):
     measures = ["setRetries(false)", "setQueues(false)", "drainWorstServer()", "setHealthChecks(false)"]
     repair = 'traffic.configure("web", { queueTimeout: "1s" })'
@@ -157,12 +157,12 @@ def test_checkouts_can_be_repaired_after_every_emergency_measure(program):
     assert "14 of 14 points" in check_repair(program, "checkout", "retry-storm", [*measures, repair, *undo])
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 def test_larger_servers_may_stay_if_the_load_has_outgrown_the_cluster(program):
     assert "14 of 14 points" in check_repair(program, "slow-writes", "outgrown", change_tier("M40"))
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 def test_larger_servers_for_a_hot_shard_have_to_be_undone(program):
     scaled = ['setTier("M40")', 'sh.reshardCollection("shop.orders", { customer: "hashed" })']
     assert "only hides the cause" in check_repair(program, "slow-writes", "rising-keys", scaled)
@@ -198,7 +198,7 @@ def test_the_postmortem_counts_the_orders_that_a_full_disk_cost(program):
     assert hits['resumeJob("import")'] == hits["Now"]
 
 
-@pytest.mark.parametrize("lab", rotation.cases(OWN_NAMES, always=["slow-queries"]))
+@pytest.mark.parametrize("lab", slow_except(OWN_NAMES, ["slow-queries"]))
 def test_the_cards_of_the_repair_are_the_same_in_every_case(program, lab):
     texts = {step_text(program, lab, case, "challenge", step=2).partition("Tasks:")[0] for case in cases_of(lab)}
     assert len({re.sub(r"shard-0\d", "shard", text) for text in texts}) == 1

@@ -152,7 +152,7 @@ def rules_of_the_lab():
     return [{"alert": f"Rule{index}", "expr": expr, "for": wait} for index, (expr, wait) in enumerate(distinct)]
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 def test_promtool_confirms_every_minute_of_the_labs_rules(program):
     rules = rules_of_the_lab()
     assert len(rules) >= 15

@@ -12,7 +12,7 @@ from support.waiting import TIMEOUT, eventually
 
 from .peers import from_lab, running
 
-pytestmark = pytest.mark.rotating
+pytestmark = pytest.mark.slow
 
 
 class Redis:

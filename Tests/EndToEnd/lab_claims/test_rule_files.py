@@ -3,7 +3,6 @@
 import json
 import re
 
-import pytest
 import yaml
 
 from .prometheus import EPOCH, dump, label_text, play, promtool, promtool_test, read_series
@@ -111,7 +110,6 @@ ANNOTATIONS = [
 ]
 
 
-@pytest.mark.reseeded
 def test_an_annotation_is_valid_exactly_if_promtool_says_so(program, rng, sample):
     words = [
         *"{}$.|-+\"'`(),=:_\\ 18eix\n", "", "", "", "{{", "}}", "{{ end }}", "{{ else }}", "{{ continue }}", " $size", " if ",
@@ -238,7 +236,6 @@ def assert_same_alerts(folder, series, text, alerts, seconds):
     assert result.returncode == 0, text + (result.stdout + result.stderr)[:3000]
 
 
-@pytest.mark.reseeded
 def test_damaged_files_with_templates_have_the_alerts_of_promtool(program, rng, sample):
     words = [*"{}$.|-\"'`%( 1", "", "", "{{", "}}", "$value", " | humanize", "end", "{{ $value }}", "\u00a0"]
     cases = []

@@ -6,7 +6,7 @@ from pymongo.errors import DuplicateKeyError, OperationFailure
 
 from support.mongodb import RealCluster, connect
 
-pytestmark = pytest.mark.rotating
+pytestmark = pytest.mark.slow
 
 EMAIL = "eve@x.test"
 

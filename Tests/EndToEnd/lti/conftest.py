@@ -2,7 +2,7 @@ import random
 
 import pytest
 from support.program import Program
-from support.rotation import cases
+from support.slow import slow_except
 
 from .lms import Canvas, Moodle
 from .servers import ShardLab
@@ -10,11 +10,11 @@ from .world import World
 
 
 def pytest_generate_tests(metafunc):
-    """A test with the argument `kind` always runs against one of the two models. The other one rotates."""
+    """A test with the argument `kind` runs against one of the two models in the gate, and against both with --all."""
     if "kind" in metafunc.fixturenames:
         kinds = [Canvas, Moodle]
-        always = random.Random(f"{metafunc.function.__name__} {metafunc.config.getoption('seed')}").choice(kinds)
-        metafunc.parametrize("kind", cases(kinds, always=[always]))
+        chosen = random.Random(f"{metafunc.function.__name__} {metafunc.config.getoption('seed')}").choice(kinds)
+        metafunc.parametrize("kind", slow_except(kinds, [chosen]))
 
 
 @pytest.fixture(scope="package")

@@ -77,7 +77,7 @@ def test_requests_alternate_between_servers(world, postgres):
     assert {request.status for request in platform.requests("/scores")} == {200}
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 def test_takeover(world, postgres):
     """If a server is killed while it sends a score, another server sends it."""
     lesson, balancer = two_servers(world, postgres)

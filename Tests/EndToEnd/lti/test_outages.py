@@ -35,7 +35,7 @@ def test_outage(world):
     lesson.assert_rising_scores()
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 def test_throttling(world):
     """Throttling and server errors only delay a grade."""
     lesson = Class(world, Canvas())
@@ -61,7 +61,7 @@ def test_lost_response(world, kind):
     assert [lesson.instructor.queue[state] for state in ("sent", "refused", "kept")] == [1, 0, 0]
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 def test_late_score(world, kind):
     """A score that arrives late does not replace a newer one."""
     lesson = Class(world, kind())
@@ -125,7 +125,7 @@ def test_redirects(world):
         lesson.send_again_until(learner, 25 * steps)
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 def test_hanging_platform(world):
     """A platform that hangs delays neither learners nor other platforms."""
     slow = Class(world, Moodle())

@@ -106,7 +106,7 @@ def test_bad_key_sets(world):
         )
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 def test_hanging_key_set(world):
     """A launch times out if the request for the key set hangs."""
     platform, _ = world.connect(Moodle())

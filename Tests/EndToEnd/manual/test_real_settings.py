@@ -12,7 +12,7 @@ from support.paths import DOCUMENTS
 from support.tools import require
 from support.waiting import TIMEOUT
 
-pytestmark = pytest.mark.rotating
+pytestmark = pytest.mark.slow
 
 
 def settings_of(lab: Path) -> Iterator[tuple[str, str]]:

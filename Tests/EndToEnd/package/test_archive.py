@@ -40,7 +40,7 @@ def test_works_with_only_glibc_and_the_cpp_runtime(archive, postgres, tmp_path):
     install_and_use(archive, Chroot(root.path), postgres.new_database())
 
 
-@pytest.mark.full
+@pytest.mark.slow
 @pytest.mark.timeout(1200)
 def test_works_in_a_minimal_debian(archive, postgres, copy_minimal_debian):
     install_and_use(archive, copy_minimal_debian(), postgres.new_database())

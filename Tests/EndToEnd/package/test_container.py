@@ -47,7 +47,7 @@ def test_installed_compose_file_needs_no_source_tree(installed):
     assert all(file.is_file() for file in used)
 
 
-@pytest.mark.full
+@pytest.mark.slow
 @pytest.mark.timeout(1200)
 def test_services_work_together(image, postgres):
     """Runs the services with their commands and variables, but with addresses on loopback."""

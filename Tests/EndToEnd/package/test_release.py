@@ -82,7 +82,7 @@ def test_a_library_that_needs_a_newer_glibc_than_promised_is_refused(tmp_path):
     assert result.stderr == f"libnew.so.1 needs glibc 2.36, but the manual promises that {promised} is enough.\n"
 
 
-@pytest.mark.full
+@pytest.mark.slow
 @pytest.mark.timeout(1200)
 def test_the_workflows_steps_write_a_release(built_clone, version):
     output("git", "tag", version, cwd=built_clone)

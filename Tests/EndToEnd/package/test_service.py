@@ -35,7 +35,7 @@ def test_only_root_can_read_the_settings(installed):
     assert (installed.path / SETTINGS).stat().st_mode & 0o077 == 0
 
 
-@pytest.mark.full
+@pytest.mark.slow
 @pytest.mark.timeout(1200)
 def test_command_of_the_unit(image):
     """The server runs where only its own folders are writable, reports that it is ready, and stops cleanly."""

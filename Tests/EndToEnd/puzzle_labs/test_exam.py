@@ -71,7 +71,7 @@ def test_a_replaced_code_fails_on_another_server(program, postgres):
         assert not re.search(start_code(instructor).replace("-", "-?"), late.page() + instructor.get("/classes/1/export"))
 
 
-@pytest.mark.parametrize("width", [1366, pytest.param(390, marks=pytest.mark.rotating)])
+@pytest.mark.parametrize("width", [1366, pytest.param(390, marks=pytest.mark.slow)])
 def test_an_instructor_and_two_learners(program, browser, screenshot, width):
     text = PUZZLE_TEXT.replace("minutes: 1", "minutes: 10")
     (program.folder / f"labs/{PUZZLE}.md").write_text(text)

@@ -6,7 +6,7 @@ import pytest
 from support.browser import Person
 from support.server import Server
 
-pytestmark = pytest.mark.rotating
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture

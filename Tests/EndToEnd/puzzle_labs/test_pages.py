@@ -9,7 +9,7 @@ from .test_class import serve
 SCREENS = [(320, "dark")]
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 def test_four_cases_in_a_row(program, browser):
     with serve(program) as server:
         person = browser.person(server.address, "Ada", cards=True)

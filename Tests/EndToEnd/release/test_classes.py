@@ -18,7 +18,6 @@ from urllib.parse import urlencode
 import pytest
 from support.learners import LAB, write_lab
 from support.paths import LAB_IDS, RELEASED
-from support.rotation import LONG_PERIOD
 from support.server import Server
 from support.visitor import Visitor
 
@@ -55,7 +54,7 @@ OPTIONAL_FILES = {
 
 
 def level(test, version, database, oldest):
-    """The oldest release needs every migration, so all its cases always run. For the others, the slow cases rotate."""
+    """The gate has all cases of the oldest release, which needs every migration, and all data of the others."""
     if version == oldest:
         return ()
     if test in (test_unfinished_attempts_continue, test_stored_work_is_submitted_and_verified_with_the_same_points):
@@ -63,7 +62,7 @@ def level(test, version, database, oldest):
     else:
         is_sampled = database == "sqlite" or test in (
             test_progress_is_the_same, test_links_join_codes_and_grades_are_the_same)
-    return () if is_sampled else pytest.mark.rotating(period=LONG_PERIOD)
+    return () if is_sampled else pytest.mark.slow
 
 
 def pytest_generate_tests(metafunc):

@@ -5,8 +5,8 @@ import json
 import pytest
 from support.paths import LAB_IDS, QUICK_BUILD
 from support.program import Program
-from support.rotation import LONG_PERIOD, cases
 from support.server import Server
+from support.slow import slow_except
 from support.visitor import Visitor
 
 # One lab of the database and one of the platform. Another test plays the first lab with both programs.
@@ -36,7 +36,7 @@ def journal(file):
     return [{key: line[key] for key in line.keys() - {"clock"}} for line in lines if "input" in line]
 
 
-@pytest.mark.parametrize("lab", cases(LAB_IDS, always=SAMPLE, period=LONG_PERIOD))
+@pytest.mark.parametrize("lab", slow_except(LAB_IDS, SAMPLE))
 def test_journals_are_identical(program, quick, lab):
     steps = next(entry["steps"] for entry in program.json("list") if entry["id"] == lab)
     play(program, lab, steps, "full")

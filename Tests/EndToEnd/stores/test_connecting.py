@@ -132,7 +132,7 @@ def test_failover_behind_poolers(program, pooled_pair):
         assert program.learners("--store", url) == ["Ada"]
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 def test_standby_is_read_behind_its_pooler_until_it_is_promoted(program, pooled_pair):
     primary, standby, url = pooled_pair
     with program.server("--store", url) as server:
@@ -155,7 +155,7 @@ def test_silent_host_is_waited_for_once(program, postgres, url):
             silent.accept()
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 def test_standby_is_read_while_the_primary_is_frozen(program):
     with Postgres(fsync="off") as primary, Standby(primary) as standby:
         url = with_ports(primary.url(), primary.port, standby.port)

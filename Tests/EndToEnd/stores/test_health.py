@@ -167,7 +167,7 @@ def test_newer_schema_in_postgres(program, postgres, url):
 
 
 @pytest.mark.parametrize(
-    "sends_input", [False, pytest.param(True, marks=pytest.mark.rotating)]
+    "sends_input", [False, pytest.param(True, marks=pytest.mark.slow)]
 )
 def test_file_that_another_program_reads(program, sends_input):
     with lesson(program) as (server, learner):

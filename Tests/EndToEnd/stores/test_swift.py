@@ -31,11 +31,11 @@ def postgres():
         yield server
 
 
-def run_swift_tests(url, *selection):
+def run_swift_tests(url, *selection, **variables):
     result = subprocess.run(
         [TEST_PROGRAM, "--testing-library", "swift-testing", *selection], cwd=ROOT, stdin=subprocess.DEVNULL,
-        env=os.environ | {"SHARDLAB_TEST_POSTGRES": url}, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
-        errors="replace", timeout=TIMEOUT, check=False)
+        env=os.environ | {"SHARDLAB_TEST_POSTGRES": url} | variables, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+        text=True, errors="replace", timeout=TIMEOUT, check=False)
     # pytest shows this if the test fails. The lines about started and passed tests would hide the failures.
     print(re.sub(r"(?m)^(\x1b\[[\d;]*m)?[◇✔].*\n", "", result.stdout))
     assert result.returncode == 0
@@ -44,11 +44,13 @@ def run_swift_tests(url, *selection):
 
 @pytest.mark.parametrize("target", [
     "StorageTests", "ClassroomTests", "LabHostingTests",
-    pytest.param("GradingTests", marks=pytest.mark.full), pytest.param("LabServerTests", marks=pytest.mark.full),
+    pytest.param("GradingTests", marks=pytest.mark.slow), pytest.param("LabServerTests", marks=pytest.mark.slow),
 ])
 def test_target(url, target, sample):
     skipped = "|".join(sample(WITHOUT_POSTGRES + ONLY_WITH_ALL, []))
-    run_swift_tests(url, "--filter", rf"^{target}\.", "--skip", rf"{EXPIRING}|\.({skipped})Tests/")
+    run_swift_tests(
+        url, "--filter", rf"^{target}\.", "--skip", rf"{EXPIRING}|\.({skipped})Tests/",
+        SHARDLAB_TEST_ALL=sample("0", "1"))
 
 
 def test_suite_with_expiring_rows(url):

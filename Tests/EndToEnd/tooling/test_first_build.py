@@ -91,7 +91,7 @@ def test_options_of_swift_build(machine):
 def test_arguments_of_make_do_not_change_the_environment_of_swift_build(machine):
     machine.during_build('env >"$MACHINE/environment"')
     environments = []
-    for arguments in ([], ["--jobs", "2", "DEADLINE=1", "SOFT_DEADLINE=1", "ROTATION=1", "SUITES=browser lti", "PREFIX=/opt"]):
+    for arguments in ([], ["--jobs", "2", "CONTINUE=1", "SUITE_JOBS=1", "SUITES=browser lti", "PREFIX=/opt"]):
         machine.make("build", *arguments)
         environments.append(sorted((machine.path / "environment").read_text().splitlines()))
     assert environments[0] == environments[1]

@@ -62,7 +62,7 @@ def new_machine(machine):
     machine.remove_packages(*PACKAGES)
     (machine.path / "bin/apt-get").rename(machine.path / "apt-get")
     stand_ins = {
-        "id": "echo 0", "date": "echo 0", "dpkg": "", "tar": "", "apt-get": APT_GET, "python3": PYTHON,
+        "id": "echo 0", "dpkg": "", "tar": "", "apt-get": APT_GET, "python3": PYTHON,
         "micromamba": MICROMAMBA}
     for name, body in stand_ins.items():
         machine.tool(name, body)

@@ -112,7 +112,7 @@ def test_pip_target_with_the_oldest_pytest(run_pytest, user, wheel, project_pyth
     assert LAB in user.run(target / "bin/shardlab", "list")
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 def test_uv_with_symbolic_links(run_pytest, user, wheel, project_python):
     user.run(project_python, "-m", "pip", "install", *user.receive_wheels("uv"))
     uv, python = project_python.with_name("uv"), user.home / "linked/bin/python"

@@ -38,7 +38,7 @@ def real_cluster():
         yield cluster
 
 
-@pytest.fixture(params=["sandbox", pytest.param("mongodb", marks=pytest.mark.rotating)])
+@pytest.fixture(params=["sandbox", pytest.param("mongodb", marks=pytest.mark.slow)])
 def cluster(request, start):
     """Two shards. The run on MongoDB shows that a test expects what a real server does."""
     return start("--shards", 2) if request.param == "sandbox" else request.getfixturevalue("real_cluster")

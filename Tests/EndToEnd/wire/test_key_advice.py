@@ -48,7 +48,6 @@ def readings(rng, days):
     ]
 
 
-@pytest.mark.reseeded
 def test_a_verdict_does_not_depend_on_the_last_day_of_the_export(program, export, rng):
     bad = ["month,device", "week,device", "minute", '{ minute: "hashed" }', '{ month: "hashed", device: 1 }']
     good = ["device,at", '{ device: 1, month: 1, event: "hashed" }', '{ event: "hashed" }', '{ at: "hashed" }']

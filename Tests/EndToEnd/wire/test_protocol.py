@@ -3,7 +3,6 @@
 import struct
 
 import bson
-import pytest
 from support.waiting import eventually
 
 from . import raw
@@ -111,7 +110,6 @@ def test_invalid_frames_close_the_connection(sandbox, connect):
     assert connect(sandbox).run({"ping": 1})["ok"] == 1
 
 
-@pytest.mark.reseeded
 def test_damaged_messages_do_not_stop_the_server(sandbox, connect, rng):
     valid = raw.message({"insert": "a"}, "db", documents=[{"_id": 1, "a": [1.5, {"b": "text"}]}])
     for _ in range(300):

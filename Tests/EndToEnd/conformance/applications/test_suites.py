@@ -28,7 +28,7 @@ KNOWN = json.loads(Path(__file__).with_name("known-failures.json").read_text())
 REQUIRED_PERCENT = 99
 RUN_TIMEOUT = 1700
 
-pytestmark = [pytest.mark.full, pytest.mark.timeout(2 * RUN_TIMEOUT)]
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(2 * RUN_TIMEOUT)]
 
 
 def run_suite(project, server, folder, expression):

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from support.paths import TOOLS
 from support.program import Program
-from support.rotation import cases
+from support.slow import slow_except
 from support.tools import missing
 
 from ..known_failures import reason_for
@@ -33,7 +33,7 @@ def pytest_generate_tests(metafunc):
         unified = [file for file in files if "schemaVersion" in json.loads(file.read_bytes())]
         names = [str(file.relative_to(TESTS).with_suffix("")) for file in unified]
         sampled = random.Random(metafunc.config.getoption("seed")).sample(names, SAMPLE)
-        metafunc.parametrize("name", cases(names, always=sampled))
+        metafunc.parametrize("name", slow_except(names, sampled))
 
 
 @pytest.fixture(scope="module")

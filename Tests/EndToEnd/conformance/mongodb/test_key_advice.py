@@ -91,7 +91,7 @@ def random_find(chance):
     return {"filter": chosen, "sort": sort, "limit": 20 if sort else 0}
 
 
-@pytest.mark.parametrize("number", [1, 2, *(pytest.param(n, marks=pytest.mark.rotating) for n in range(3, 11))])
+@pytest.mark.parametrize("number", [1, 2, *(pytest.param(n, marks=pytest.mark.slow) for n in range(3, 11))])
 def test_the_commands_run_and_the_indexes_help(program, uri, collection, number):
     require_libmongoc()
     documents, chance = orders(number), random.Random(number)

@@ -16,7 +16,7 @@ from support.paths import DOCUMENTS
 from support.tools import require
 from support.waiting import eventually
 
-pytestmark = [pytest.mark.rotating, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
 
 SOFTWARE = {"MongoDB", "Node.js"}
 SHELL = r"(db|sh|rs|client)\.\w|session( = |\.\w+\()"

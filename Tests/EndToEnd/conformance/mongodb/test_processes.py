@@ -9,7 +9,7 @@ from support.ports import free_ports
 from .machines import LOOPBACK
 
 slow_with_mongodb = pytest.mark.parametrize(
-    "machine", ["sandbox", pytest.param("real", marks=pytest.mark.rotating)], indirect=True)
+    "machine", ["sandbox", pytest.param("real", marks=pytest.mark.slow)], indirect=True)
 SECONDARY, RECOVERING = 2, 3
 MISTAKES = {
     "mongod --dbpath missing": "NonExistentPath: Data directory .*missing not found",

@@ -93,7 +93,7 @@ def test_only_the_careful_routine_earns_full_points(program, name):
     assert (points_in_lab(program, routine) == FULL_POINTS) == is_careful
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ROUTINES)
 def test_only_the_careful_routine_loses_nothing_with_mongodb(tmp_path, name):
     routine, is_careful = ROUTINES[name]

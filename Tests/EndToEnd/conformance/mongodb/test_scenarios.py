@@ -82,9 +82,7 @@ def compare(scenario, server, sandbox):
 
 def case(file):
     scenario = Scenario(file.stem, file.read_text())
-    # The labs' exclusive scenarios wait for the real balancer, which takes minutes.
-    level = pytest.mark.full if scenario.name.startswith("lab-") else pytest.mark.rotating
-    return pytest.param(scenario, id=scenario.name, marks=[level] if scenario.is_exclusive else [])
+    return pytest.param(scenario, id=scenario.name, marks=[pytest.mark.slow] if scenario.is_exclusive else [])
 
 
 @pytest.mark.timeout(900)

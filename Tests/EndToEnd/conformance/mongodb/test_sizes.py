@@ -8,7 +8,7 @@ from support.mongodb import RealCluster, connect
 from support.sandbox import Sandbox
 from support.waiting import eventually
 
-pytestmark = pytest.mark.rotating
+pytestmark = pytest.mark.slow
 
 # These depend on the storage engine, so only their presence is compared.
 PHYSICAL = ("torageSize", "ndexSize", "ndexSizes", "totalSize", "totalSizeMb", "sizeOnDisk", "fsUsedSize", "fsTotalSize")

@@ -95,7 +95,7 @@ def test_sample(percent_passed, pytestconfig):
         percent_passed(sample=SAMPLE, seed=pytestconfig.getoption("seed"))
 
 
-@pytest.mark.full
+@pytest.mark.slow
 @pytest.mark.parametrize("part", range(PARTS), ids=lambda part: f"part{part + 1}")
 def test_everything(percent_passed, part):
     assert percent_passed(part=part, parts=PARTS) >= REQUIRED_PERCENT

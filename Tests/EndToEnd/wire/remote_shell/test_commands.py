@@ -84,7 +84,7 @@ def test_shards_chunks_migrations_and_picture(db, shell):
 
 
 # The members of a sandbox have simulated host names.
-@pytest.mark.rotating
+@pytest.mark.slow
 @pytest.mark.parametrize("cluster", ["mongodb"], indirect=True)
 def test_members_and_replica_sets(db, shell):
     host = db.client.admin.command("listShards")["shards"][0]["host"]

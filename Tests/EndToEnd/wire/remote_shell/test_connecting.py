@@ -110,7 +110,7 @@ def test_passwords_are_not_shown_or_stored(program, start):
         assert b"secret" not in Path(f"/proc/{terminal.pid}/cmdline").read_bytes()
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 def test_a_standalone_server_gets_no_retries(program, standalone_port):
     with Proxy(standalone_port, lose="insert") as proxy:
         lines = ["db.c.insertOne({})", "db.c.insertOne({}).acknowledged", "db.c.countDocuments()"]

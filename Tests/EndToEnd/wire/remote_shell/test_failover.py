@@ -12,7 +12,7 @@ def cluster():
         yield cluster
 
 
-@pytest.mark.rotating
+@pytest.mark.slow
 @pytest.mark.timeout(600)
 def test_router_and_primary_are_killed(program, cluster):
     shell = Shell(program, cluster.port)

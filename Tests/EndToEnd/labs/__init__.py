@@ -1,0 +1,1 @@
+"""The solutions and wrong answers of every bundled lab, with `shardlab test`."""

@@ -1,0 +1,74 @@
+"""Every lab passes with one seed in the gate, and with many in `make test-all`."""
+
+import re
+import shutil
+
+import pytest
+from support.paths import LAB_IDS, ROOT
+from support.program import Program
+from support.slow import slow_except
+
+# `shardlab test` only warns of this.
+UNACCEPTED_RISK = re.compile(r'^.*: risk ".*', re.MULTILINE)
+TIMEOUT_FOR_MANY_SEEDS = 25 * 60
+
+
+@pytest.fixture(scope="module")
+def checkout(program_path, tmp_path_factory):
+    """The program reads the folder `labs`, so a changed lab needs no build."""
+    folder = tmp_path_factory.mktemp("checkout")
+    shutil.copytree(ROOT / "labs", folder / "labs")
+    return Program(program_path, folder)
+
+
+def unaccepted_risks(program, lab):
+    """Fails unless the lab passes."""
+    result = program.run("test", lab, "--strict", timeout=None)
+    assert result.returncode == 0, result.stdout + result.stderr
+    return UNACCEPTED_RISK.findall(result.stdout + result.stderr)
+
+
+@pytest.mark.parametrize("lab", LAB_IDS)
+def test_strict(checkout, lab):
+    assert unaccepted_risks(checkout, lab) == []
+
+
+@pytest.mark.timeout(TIMEOUT_FOR_MANY_SEEDS)
+@pytest.mark.parametrize("lab", slow_except(LAB_IDS, ["mongodb/queries"]))
+def test_with_several_seeds(checkout, sample, lab):
+    checkout.output("test", lab, "--seeds", sample(2, 20), timeout=None)
+
+
+@pytest.mark.timeout(TIMEOUT_FOR_MANY_SEEDS)
+@pytest.mark.parametrize("lab", slow_except(LAB_IDS, ["scale-out/overview"]))
+def test_solutions_with_further_seeds(checkout, sample, pytestconfig, lab):
+    first = 1000 * pytestconfig.getoption("seed") + 1
+    checkout.output("test", lab, "--solutions", "--from", first, "--seeds", sample(1, 20), timeout=None)
+
+
+@pytest.mark.parametrize(("keys", "is_found"), [("", True), ("accepts: { weak-write-concern: It is a test. }", False)])
+def test_a_risk_in_a_solution_is_found(program, keys, is_found):
+    (program.folder / "lab.md").write_text(f"""---
+title: Weak writes
+difficulty: beginner
+minutes: 5
+modes: [lab]
+sandbox: {{ shards: 1 }}
+---
+
+## Weaken them
+
+```step
+minutes: 5
+{keys}
+```
+
+```check "Writes wait for one member"
+risks().length == 1   // Change the default write concern.
+```
+
+```shell solution
+db.adminCommand({{ setDefaultRWConcern: 1, defaultWriteConcern: {{ w: 1 }} }})
+```
+""")
+    assert bool(unaccepted_risks(program, "lab.md")) == is_found

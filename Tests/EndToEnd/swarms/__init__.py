@@ -1,0 +1,1 @@
+"""The invariants of the simulation under random operations, and the fuzzer."""
