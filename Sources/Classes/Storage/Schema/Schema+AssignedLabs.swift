@@ -6,12 +6,8 @@ extension Schema {
 
     /// Earlier releases had classes with all labs. Such a class gets an assignment for each lab that the store knows
     /// of, and keeps `has_all_labs` until a server has added the others; see `ClassStore.assignImplicitly`.
-    private static let implicitAssignments = """
-        ALTER TABLE assignment ADD COLUMN is_implicit BOOLEAN NOT NULL DEFAULT FALSE;
-        UPDATE assignment SET is_implicit = TRUE
-            WHERE due IS NULL AND class IN (SELECT id FROM class WHERE has_all_labs)
-                AND lab NOT IN (\(DataStore.puzzleIDs(inClass: "assignment.class")));
-        """
+    private static let implicitAssignments =
+        "ALTER TABLE assignment ADD COLUMN is_implicit BOOLEAN NOT NULL DEFAULT FALSE;"
 
     /// `begun_lab` has the labs that a member could open without an assignment, and had begun before the upgrade.
     private static let visibleLabs = """
@@ -42,6 +38,12 @@ extension Schema {
 
     /// Stores what earlier releases derived from `has_all_labs` and `hidden_lab`.
     static func keepAccessToLabs(_ db: Database) throws {
+        try db.execute(
+            sql: """
+                UPDATE assignment SET is_implicit = TRUE
+                WHERE due IS NULL AND class IN (SELECT id FROM class WHERE has_all_labs)
+                    AND lab NOT IN (\(DataStore.puzzleIDs(inClass: "assignment.class")))
+                """)
         try assignImplicitly(
             """
             SELECT class, lab FROM member JOIN learner USING (person) JOIN attempt ON attempt.learner = learner.id
