@@ -9,9 +9,3 @@ package func sampled<Size>(_ sample: Size, full: Size) -> Size {
 package func sampled<Element>(every stride: Int, of all: [Element], offset: Int = 0) -> [Element] {
     sampled(all.indices.filter { $0 % stride == offset % stride }.map { all[$0] }, full: all)
 }
-
-/// Like `sampled(every:of:)`, but the commit chooses the offset. Use it only once the test has passed for all elements.
-package func rotating<Element>(every stride: Int, of all: [Element]) -> [Element] {
-    let rotation = ProcessInfo.processInfo.environment["SHARDLAB_ROTATION"].flatMap { Int($0) } ?? 0
-    return sampled(every: stride, of: all, offset: abs(rotation))
-}

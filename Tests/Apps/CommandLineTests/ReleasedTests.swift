@@ -165,7 +165,7 @@ extension CommandLineTests {
 
         @Test(
             "Unfinished work verifies with the same points, before and after it is continued",
-            arguments: rotating(every: 2, of: Array(typed.dropLast())) + Array(typed.suffix(1)))
+            arguments: sampled(every: 2, of: Array(typed.dropLast())) + Array(typed.suffix(1)))
         func unfinished(folder: String) throws {
             let shardlab = try shardlab(folder)
             for row in try recorded("progress.json", of: folder) {

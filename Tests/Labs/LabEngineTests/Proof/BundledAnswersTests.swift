@@ -19,7 +19,7 @@ struct BundledAnswersTests {
 
     @Test(
         "A computed answer is accepted as the shell prints it, and another value is not",
-        arguments: rotating(every: 5, of: labsWithAnswers))
+        arguments: sampled(every: 5, of: labsWithAnswers))
     func computed(_ id: String) throws {
         let lab = try #require(TeachingLabsTests.labs.first { $0.id == id })
         for learners in LabTest(LabEdition(lab: lab, enhancements: [])).learners {
