@@ -37,6 +37,8 @@ def test_a_launch_names_its_class_and_asks_for_the_start_code(world):
     assert re.search('id="deadline"[^>]*><bdi>Next term', Visitor(lesson.platform, copy.links[0], copy.enrol(user)).page.source)
 
     exam = {"preset": "exam", "opens": field_value(-2), "due": field_value(2), "start-code": "on"}
+    # The first grading stores the lab's maximum, which would make a form that is sent meanwhile stale.
+    lesson.instructor.wait_until_idle()
     lesson.instructor.post(f"{lesson.instructor.path}/rules", lab=LAB, confirmed="1", **exam)
     learner = lesson.learner("Learner 02")
     assert 'name="start-code"' in learner.page.source
@@ -102,6 +104,7 @@ def test_regrade(world, browser, screenshot):
 def test_exam(world, browser, screenshot):
     """An instructor creates an exam, a learner takes it, and an overridden grade reaches the platform."""
     lesson, problems = Class(world, Moodle()), []
+    Class(world, Canvas()).learner()
     teacher, learner = (browser.person(lesson.server.url, width=1366, height=768) for _ in range(2))
     user = lesson.course.enrol("Learner 07")
 
@@ -130,7 +133,7 @@ def test_exam(world, browser, screenshot):
     for name, value in (("Opens", field_value(-2)), ("Due", field_value(2)), ("Time limit", "90"), ("Worth", "10")):
         teacher.page.get_by_label(name, exact=True).fill(value)
     teacher.press("Save")
-    assert "Anybody in another class" in teacher.text
+    assert "Another class on this server has this lab too" in teacher.text
     check(teacher, "exposure")
     teacher.press("Save")
     check(teacher, "rules")

@@ -151,6 +151,7 @@ def test_the_table_of_a_scripted_class(program, server, instructor):
     select(instructor, [PUZZLE], number=2)
     [(code,)] = sql(program, "SELECT code FROM class WHERE id = 2")
     players["Other class"].post(f"/join/{code}")
+    players["Other class"].path += "?class=2"
     players["Other class"].solve()
 
     home = ["--learner", "Upload", "--data-dir", "home"]
@@ -217,6 +218,7 @@ def test_another_one_neither_fills_the_store_nor_uses_up_a_quota(program, server
         INSERT INTO attempt (id, learner, course, lab, mode, seed, practice, number, options, behaviour, logic, text, began, status)
         SELECT n, learner, course, lab, mode, seed, practice, n, options, behaviour, logic, text, began, status
         FROM copy, attempt WHERE number = {count}""")
+    sql(program, "INSERT OR IGNORE INTO class_attempt (class, attempt, origin) SELECT 1, id, 'regular' FROM attempt")
     for _ in range(2):
         ada.press("again")
         ada.solve()

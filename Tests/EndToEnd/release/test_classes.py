@@ -194,6 +194,12 @@ def export_path(name):
     return f"/classes/{number}/grades.csv" + ("" if form == "import" else f"?form={form or 'plain'}")
 
 
+def filled_cells(text):
+    """The cells of a file for a platform, by the first cell of their row and their heading."""
+    headings, *rows = csv.reader(io.StringIO(text, newline=""))
+    return {(row[0], heading): cell for row in rows for heading, cell in zip(headings, row) if cell}
+
+
 def current_skills(program, store):
     return {(row["learner"], row["puzzle"]): row for row in program.json("progress", "--skills", *store)}
 
@@ -234,6 +240,10 @@ def test_links_join_codes_and_grades_are_the_same(server, folder):
             # Later releases append columns, and list answers without points.
             new, old = (list(csv.reader(io.StringIO(text, newline=""))) for text in (new, old))
             new = [row[:len(old[0])] for row in new if row[5] != "0" or row in old]
+        elif "import" in file.name:
+            # Later releases give missed work 0 points.
+            new, old = filled_cells(new), filled_cells(old)
+            new = {cell: text for cell, text in new.items() if text != "0" or cell in old}
         assert new == old, file.name
 
 
