@@ -10,9 +10,16 @@ extension DataStore {
     ///
     /// - Parameter withFiles: False to read only the hashes of data files and scripts; the lab cannot be played then.
     package func texts(logic hash: String, withFiles: Bool = true) throws(StoreError) -> LogicTexts? {
-        try read { db in
-            guard var texts = try Self.texts(logic: hash, db) else { return nil }
-            for index in texts.files.indices where withFiles {
+        guard let texts = try read({ try Self.texts(logic: hash, $0) }) else { return nil }
+        return withFiles ? try addingFiles(to: texts) : texts
+    }
+
+    /// The texts with the contents of those data files and scripts that the store or this process has.
+    package func addingFiles(to texts: LogicTexts) throws(StoreError) -> LogicTexts {
+        guard !texts.files.isEmpty else { return texts }
+        return try read { db in
+            var texts = texts
+            for index in texts.files.indices {
                 texts.files[index].content = try Self.content(hash: texts.files[index].hash, db)
             }
             return texts

@@ -70,6 +70,7 @@ def test_regrade(world, browser, screenshot):
     file = world.program.folder / f"labs/{LAB}.md"
     file.write_text(lab_text("Four items").replace(">= 1", "== 2"))
     lesson, problems = Class(world, Moodle(), server), []
+    lesson.instructor.post(f"{lesson.instructor.path}/load/{LAB}")
     hit = lesson.learner()
     hit.solve_steps()
     teacher, other = (browser.person(width=1366, height=768, reduced_motion="reduce") for _ in range(2))
@@ -86,9 +87,9 @@ def test_regrade(world, browser, screenshot):
         screenshot(teacher, f"regrade-{name}")
 
     file.write_text(lab_text("Four items").replace(">= 1", "== 1"))
-    gradebook = f"{lesson.instructor.path}/gradebook"
-    eventually(lambda: "earlier edition" in lesson.instructor.get(gradebook).text, "the new edition")
     teacher.page.get_by_role("link", name="Back to the dashboard").click()
+    check("saved", "Learners still have its previous version.")
+    teacher.press("Load")
     check("dashboard", "2 attempts are still graded by an earlier edition")
     teacher.page.get_by_role("link", name="Regrade").click()
     check("start", "You will see a preview")

@@ -34,7 +34,6 @@ package final class LabProvider: Sendable {
     package let editionChecks: EditionChecks
     let packs: [ClassPacks]
     private let state: Mutex<State>
-    private let warn: @Sendable (String) -> Void
     /// The server's base provider. Nil unless this one includes packs.
     private let server: LabProvider?
 
@@ -42,18 +41,15 @@ package final class LabProvider: Sendable {
     package var library: LabSearchPath { parsed.library }
     package var courseRules: CourseRules { parsed.courseRules }
 
-    /// Labs are parsed when they are first needed. `warn` is called when one was saved with errors.
+    /// Labs are parsed when they are first needed. `warn` is called when a saved lab is not loaded.
     package convenience init(
-        _ library: LabSearchPath, store: DataStore, warn: @escaping @Sendable (String) -> Void = { _ in }
+        _ library: LabSearchPath, store: DataStore, reloading: LabReloading = .automatic,
+        warn: @escaping @Sendable (String) -> Void = { _ in }
     ) {
-        self.init(ParsedLibrary(library, store: store, warn: warn), store: store, warn: warn)
+        self.init(ParsedLibrary(library, store: store, reloading: reloading, warn: warn), store: store)
     }
 
-    private init(
-        _ parsed: ParsedLibrary, store: DataStore, warn: @escaping @Sendable (String) -> Void,
-        server: LabProvider? = nil, packs: [ClassPacks] = []
-    ) {
-        self.warn = warn
+    private init(_ parsed: ParsedLibrary, store: DataStore, server: LabProvider? = nil, packs: [ClassPacks] = []) {
         (self.store, self.server, self.packs) = (store, server, packs)
         editionChecks = server?.editionChecks ?? EditionChecks()
         state = Mutex(State(parsed: parsed, stamps: Self.stamps(of: parsed.library)))
@@ -63,8 +59,7 @@ package final class LabProvider: Sendable {
     package func including(_ packs: [ClassPacks]) throws(HostingError) -> LabProvider {
         if packs.isEmpty { return self }
         do {
-            return LabProvider(
-                try parsed.including(packs), store: store, warn: warn, server: withoutPacks, packs: packs)
+            return LabProvider(try parsed.including(packs), store: store, server: withoutPacks, packs: packs)
         } catch {
             throw .progress(StoreError(any: error, path: DataStore.fileName))
         }
@@ -72,11 +67,6 @@ package final class LabProvider: Sendable {
 
     /// The labs and courses of all folders, without those that have errors.
     package func catalogue() -> Catalogue { parsed.catalogue() }
-
-    /// Parses the labs of the server's own folder, so that each has a version to keep if it is saved with errors.
-    package func parseOwnLabs() {
-        for id in library.own?.ids() ?? [] { _ = try? lab(id) }
-    }
 
     /// The catalogue's courses. This parses no lab.
     package func courses() -> [Course] { parsed.courses() }
@@ -117,9 +107,7 @@ package final class LabProvider: Sendable {
                 return state.parsed
             }
             let stamps = Self.stamps(of: state.parsed.library)
-            if stamps != state.stamps {
-                state.parsed = ParsedLibrary(state.parsed.library.rescanned(), store: store, warn: warn)
-            }
+            if stamps != state.stamps { state.parsed = state.parsed.withInstalledPacks() }
             (state.stamps, state.lastScan) = (stamps, .now)
             return state.parsed
         }

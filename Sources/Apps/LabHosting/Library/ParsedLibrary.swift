@@ -24,11 +24,21 @@ final class ParsedLibrary: Sendable {
     private let extended = BoundedCache<[ClassPacks], ParsedLibrary>(maxIdleTime: .seconds(600))
     private let uploads = BoundedCache<ClassPacks.Version, ParsedFolder?>(maxIdleTime: .seconds(600))
 
-    convenience init(_ library: LabSearchPath, store: DataStore, warn: @escaping @Sendable (String) -> Void) {
+    convenience init(
+        _ library: LabSearchPath, store: DataStore, reloading: LabReloading, warn: @escaping @Sendable (String) -> Void
+    ) {
         let folders: [ParsedFolder] = library.folders.map {
-            ParsedFolder($0, source: $0.isBundled ? .shipped : .own, in: library, store: store, warn: warn)
+            ParsedFolder(
+                $0, source: $0.isBundled ? .shipped : .own, in: library, store: store,
+                reloading: $0.origin == .own && $0.diskPath != nil ? reloading : .automatic, warn: warn)
         }
         self.init(library, folders: folders, classes: ClassStore(store))
+    }
+
+    /// With the packs that are installed now.
+    func withInstalledPacks() -> ParsedLibrary {
+        ParsedLibrary(
+            library.rescanned(), store: classes.progress, reloading: folders[0].reloading, warn: folders[0].warn)
     }
 
     private init(
@@ -66,6 +76,8 @@ final class ParsedLibrary: Sendable {
         let revisions: [Int] = listings.map(\.revision)
         defer { if recorded.withLock({ $0 }) != revisions { try? recordPuzzles(at: revisions) } }
         if let known = merged.withLock({ $0 }), known.revisions == revisions { return known.catalogue }
+        // These may need the store, for which nobody must wait while holding the lock.
+        for folder in folders where folder.reloading == .byStaff { folder.parseAll() }
         // Under the lock, so that simultaneous requests do not each parse all labs.
         let catalogue = merged.withLock { known in
             if let known, known.revisions == revisions { return known.catalogue }
@@ -108,7 +120,7 @@ final class ParsedLibrary: Sendable {
         return zip(folders, listings).map { folder, listing in
             var listing = listing
             for id in listing.labIDs where seen.insert(id).inserted {
-                listing.labs[id] = try? folder.lab(id).edition.lab
+                listing.labs[id] = folder.listedLab(id)
             }
             return listing
         }

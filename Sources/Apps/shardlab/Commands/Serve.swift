@@ -96,13 +96,17 @@ struct Serve: ParsableCommand {
         if address.isPublic, let warning = BuildKind.current.warning { ServerLog.warning(warning) }
         if address.access != .owner {
             _ = try ClassStore(store).setUp(clock: WallTime.now())
+            try? store.forgetLoadedLabs()
         }
         let drivers: DriverPort? = try driverPort.listen()
         defer { drivers?.close() }
         let pool = workers.startWorkers(
             library: library, store: try data.location(), isSingleUser: address.access == .owner)
+        let provider = LabProvider(library, store: store, reloading: address.access == .owner ? .automatic : .byStaff) {
+            ServerLog.warning($0)
+        }
         var site = LabSite(
-            labs: LabProvider(library, store: store) { ServerLog.warning($0) }, access: address.access, workers: pool,
+            labs: provider, access: address.access, workers: pool,
             trustedProxies: trustedProxies.compactMap(AddressRange.init))
         if address.access != .owner { try site.backfill() }
         site.metricsToken = metricsToken

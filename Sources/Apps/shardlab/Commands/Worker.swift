@@ -42,8 +42,8 @@ struct Worker: ParsableCommand {
         switch role {
         case .classes, .singleUser:
             guard let store, let memoryBytes else { throw PlainError("--store and --memory-bytes are required.") }
-            let labs = LabProvider(library, store: store)
-            DispatchQueue.global(qos: .utility).async { labs.parseOwnLabs() }
+            let labs = LabProvider(library, store: store, reloading: role == .singleUser ? .automatic : .byStaff)
+            if role == .singleUser { DispatchQueue.global(qos: .utility).async { labs.parseOwnLabs() } }
             SiteWorker(labs: labs, addsLearners: role == .singleUser, memory: MemoryBudget(bytes: memoryBytes)).run()
         case .replay, .regrade:
             let all =

@@ -29,6 +29,11 @@ struct DashboardRoutes: Sendable {
             let live = LiveRegion(ClassAddress(labClass).path("projector"), labClass, now: WallTime.now())
             return Response.page(joining.projector(joined: joined, live: live))
         }
+        router.post("\(ClassAddress.route)/load/:topic/:name", for: .instructor) { _, context in
+            let id = context.labID ?? ""
+            try await services.query { _ in try labs.load(id) }
+            return Response.seeOther(ClassAddress(try context.membership.labClass).path())
+        }
     }
 
     /// Each read takes the store's lock separately, so that inputs can be saved in between.
@@ -37,13 +42,14 @@ struct DashboardRoutes: Sendable {
     ) throws -> String {
         let (membership, labClass) = (joining.membership, joining.membership.labClass)
         var address = requested
+        let schedule = try classes.schedule(of: labClass)
+        let saved = SavedLabsNotice(labs: self.labs.savedLabs(where: schedule.contains), membership: membership)
         func page(_ title: String, _ content: (LiveRegion) -> Markup) -> String {
             let live = LiveRegion(address.path, labClass, now: now)
             return ClassFrame(membership: membership, tab: .live)
-                .page(title, script: LiveRegion.script, live.markup(content(live)))
+                .page(title, script: LiveRegion.script, live.markup("\(saved.markup)\(content(live))"))
         }
         let learners = try classes.learners(of: labClass.id)
-        let schedule = try classes.schedule(of: labClass)
         guard !schedule.labs.isEmpty else { return page("Live") { _ in Self.noLabs(membership) } }
         guard !learners.isEmpty else { return page("Live") { "\(joining.welcome())\(Self.footer($0))" } }
         let labs = try labs.including(schedule.packs.map { [$0] } ?? [])

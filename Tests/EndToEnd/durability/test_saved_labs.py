@@ -1,0 +1,75 @@
+"""A lab's file is saved while the server runs."""
+
+import time
+
+from support.learners import LAB, LAB_TEXT, SOLUTION, Learner
+from support.server import Server
+from support.visitor import Visitor
+from support.waiting import eventually
+
+DASHBOARD = "/classes/1"
+BROKEN = "---\ntitle: ["
+# Longer than a server waits before it looks at a file again.
+RESCAN_SECONDS = 1.5
+
+
+def save(program, text):
+    (program.folder / f"labs/{LAB}.md").write_text(text)
+
+
+def titled(title):
+    return LAB_TEXT.replace("The shop", title)
+
+
+def test_a_server_for_one_user_loads_it(program, data):
+    with Server(program, "serve", "--data-dir", data) as server:
+        learner = Learner("Ada").enter(server)
+        learner.type(SOLUTION)
+        save(program, titled("New title"))
+        eventually(lambda: "New title" in learner.page(), "the new text")
+        eventually(lambda: "New title" in learner.get("/"), "the new catalogue")
+        save(program, BROKEN)
+        eventually(lambda: "New title" in learner.get("/") and "keep its previous version" in server.log, "the warning")
+        assert "New title" in learner.page()
+        assert learner.evaluate("db.items.countDocuments()").strip() == "1"
+
+
+def test_a_class_gets_it_when_an_instructor_loads_it(program, serve):
+    with serve("--workers", 1) as server:
+        instructor = Visitor(server.port).sign_in(server.instructor_link)
+        learner = Learner("Ada").enter(server)
+        save(program, titled("New title"))
+        eventually(lambda: "<button>Load</button>" in instructor.get(DASHBOARD), "the notice")
+        # The worker has not read the lab before it was saved.
+        learner.type(SOLUTION)
+        assert "The shop" in learner.page()
+        assert "New title" not in learner.get("/")
+        learner.post(f"{DASHBOARD}/load/{LAB}", status=403)
+
+        instructor.post(f"{DASHBOARD}/load/{LAB}")
+        assert "was saved" not in instructor.get(DASHBOARD)
+        assert "New title" in learner.get("/")
+        eventually(lambda: "New title" in learner.page(), "the new text")
+
+        save(program, BROKEN)
+        eventually(lambda: "saved with errors" in instructor.get(DASHBOARD), "the notice of the errors")
+        instructor.post(f"{DASHBOARD}/load/{LAB}")
+        time.sleep(RESCAN_SECONDS)
+        assert "New title" in learner.page()
+
+    save(program, titled("Third title"))
+    with serve("--workers", 1) as server:
+        assert "Third title" in learner.enter(server).page()
+
+
+def test_a_changed_script_waits_too(program, serve):
+    script = program.folder / "labs/sample/seed.js"
+    script.write_text("db.seeds.insertOne({ _id: 'old' })")
+    save(program, LAB_TEXT.replace("```check", "```shell setup file=seed.js\n```\n\n```check"))
+    with serve("--workers", 1) as first, serve("--workers", 1) as second:
+        Learner("Ada").enter(first).type("1")
+        script.write_text("db.seeds.insertOne({ _id: 'new' })")
+        assert "old" in Learner("Ben").enter(second).evaluate("db.seeds.findOne()._id")
+        Visitor(first.port).sign_in(first.instructor_link).post(f"{DASHBOARD}/load/{LAB}")
+        time.sleep(RESCAN_SECONDS)
+        assert "new" in Learner("Cy").enter(second).evaluate("db.seeds.findOne()._id")
