@@ -34,7 +34,10 @@ struct GivingUpTests {
             var solved = session
             play(solved.demonstration, in: &solved)
             #expect(solved.hasPassed(step: step.number), "step \(step.number)")
-            if let wrong = session.wrongAnswers.first.flatMap(session.moves) { play(wrong, in: &session) }
+            var mistaken = session
+            if let wrong = session.wrongAnswers.first.flatMap(session.moves) { play(wrong, in: &mistaken) }
+            // An answer that only misses a goal passes the step.
+            if !mistaken.hasPassed(step: step.number) { session = mistaken }
             for input in session.inputs(for: .giveUp) { _ = session.handle(input) }
             try #require(session.hasGivenUp(step: step.number) == !step.isReading)
         }
