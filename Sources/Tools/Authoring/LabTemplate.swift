@@ -23,7 +23,7 @@ package enum LabTemplate {
         shardlab: \(Release.version)
         ---
 
-        <!-- The tutorial: shardlab docs write/FirstLab. Every block and key: shardlab docs reference/LabFormat -->
+        <!-- Read more: shardlab docs write/FirstLab, or a section, as in shardlab docs LabFormat#checks -->
 
         ## Ship the paid orders
 

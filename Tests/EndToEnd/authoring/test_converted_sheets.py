@@ -34,7 +34,7 @@ def test_a_solution_stays_folded(author):
         (
             [
                 "db.pets.find({}, { _id: 0 }).sort({ age: -1 })",
-                "db.pets.deleteOne({ _id: 2 })",
+                "db.pets.deleteOne({ age: { $lte: 4 } })",
                 "db.pets.find().count()",
             ],
             3,
@@ -235,3 +235,15 @@ def test_a_variant_exposes_a_list_of_ids(author):
     assert is_correct(author, SAME)
     assert not is_correct(author, "db.pets.find({ _id: 2 })")
     author.run("test", LAB)
+
+
+@pytest.mark.parametrize(
+    ("answer", "order"),
+    [
+        ("db.pets.distinct('name').sort()", "order=any"),
+        ("db.pets.find().sort({ age: 1 }).toArray().map(pet => pet.name)", "order=value"),
+    ],
+)
+def test_a_sorted_list_of_values_states_its_order(author, answer, order):
+    convert_question(author, "List the names.", block("js", answer))
+    assert order in author.read()

@@ -151,6 +151,26 @@ def test_a_solution_is_played_with_each_value_of_a_variable(author, domain, valu
     assert "These tasks fail" in report
 
 
+def test_a_comment_accepts_a_value_that_fails(author):
+    solution = block("shell solution", "if (${n} != 9000) db.items.insertOne({})")
+    keys = "variables: { n: { int: [1, 9000] } }\n"
+    author.save(lab(CHECK + solution, keys))
+    assert "With n = 9000:" in author.run("test", LAB, status=1)
+    author.save(lab(CHECK.replace("\n", "\n// variables ok: an instructor helps\n", 1) + solution, keys))
+    author.run("test", LAB)
+
+
+def test_checks_start_in_the_connection_of_the_lab(author):
+    check = block(
+        'check "Preferred"', "// The first line is a comment.",
+        "rs.conf().members[0].priority > start(() => rs.conf().members[0].priority)")
+    solution = block(
+        "shell solution", 'db = connect("shard-01/admin")', "const config = rs.conf()", "config.members[0].priority = 2",
+        "rs.reconfig(config)")
+    author.save(lab(check + solution, "connection: shard-01-a/admin\n"))
+    author.run("test", LAB)
+
+
 def test_lint_names_a_lab_that_is_in_no_topic(author):
     author.save(lab(TASK))
     author.save(lab(TASK), "labs/stray.md")

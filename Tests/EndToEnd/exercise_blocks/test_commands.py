@@ -7,6 +7,7 @@ import pytest
 from support.terminal import Terminal
 
 from .sample import LAB_ID, LIST_OF_IDS, RIGHT, STARTER, secrets
+from .sheet import block, exercise, write
 
 RUN = ("run", LAB_ID, "--learner", "Ada")
 PROMPT = "test> "
@@ -90,3 +91,23 @@ def test_only_the_answer_key_has_answers(program, options, shown):
     pages = "".join(file.read_text() for file in program.folder.glob("site/*.html"))
     assert STARTER in re.sub("<.*?>", "", pages)
     assert secrets(pages) == shown
+
+
+def scene_after(program, blocks, code, scene=""):
+    write(program, blocks)
+    return program.run(*RUN, "--script", "-", input=f":code {code}\n:scene {scene}\n").stdout
+
+
+def test_the_scene_draws_a_query_that_exceeds_its_budget(program):
+    blocks = exercise("db.orders.find({ _id: 2 })", 'budget="documentsRead: 1"')
+    assert "Documents read: 3 (budget: 1)" in scene_after(program, blocks, "db.orders.find({ name: 'bo' })")
+
+
+def test_the_scene_draws_the_learners_query_and_not_that_of_the_test(program):
+    blocks = (
+        block("shell given", "const judge = f => f().length < db.orders.find().toArray().length")
+        + block('exercise test="judge(find)" "Find fewer"')
+        + block('check "Fewer"', "testResult"))
+    text = scene_after(program, blocks, "const find = () => db.orders.find({ name: 'bo' }).toArray()", "index")
+    assert "Your find" in text
+    assert "all documents" not in text

@@ -1,4 +1,5 @@
 import BSON
+import LabFormat
 import LabSandbox
 import LabShell
 import SimKernel
@@ -26,6 +27,8 @@ package struct AnswerFacts {
 
     package var rowCount: Int { rows.count }
     package var order: [String] { options.order }
+    /// Whether the answer sorts although no order counts, which its exercise must state.
+    package var sortsNeedlessly: Bool { order.isEmpty && (code.sortsArray || ExerciseBlock.sortsAndLimits(code)) }
     package var unordered: [String] { options.unordered }
     package var ignored: [String] { options.ignored }
     package var renamable: [String] { options.renamable }
@@ -122,8 +125,7 @@ package struct AnswerFacts {
         options.order = Array(sorted.prefix(while: isInResult))
         guard options.order.count < sorted.count else { return }
         // The other fields show the order.
-        let shown = (rows[0].document?.keys ?? []).filter { !options.ignored.contains($0) && isInResult($0) }
-        options.order = shown
+        options.order = rows[0].document?.keys.filter { !options.ignored.contains($0) && isInResult($0) } ?? ["value"]
         let hasTies = [1, -1].contains { !agrees(with: Self.run(code, on: state, rewrite: Self.breakingTies($0))) }
         hasHiddenTies = hasTies
         if hasHiddenTies { dependsOnStorageOrder = true }

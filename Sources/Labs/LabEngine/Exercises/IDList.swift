@@ -10,55 +10,60 @@ struct IDList: Sendable {
 
     /// Nil if the command selects everything, nothing or by id, groups the documents, or writes only one.
     init?(_ command: BSONDocument, in state: SessionState) {
-        guard let kind = command.firstKey, let collection = command[kind]?.string,
-            let selection = Self.selection(of: command)
-        else { return nil }
-        let filter = selection["filter"]?.document ?? [:]
-        guard !filter.contains("_id"), !filter.isEmpty || selection.contains("sort") && selection.contains("limit")
-        else { return nil }
-        var find: BSONDocument = ["find": .string(collection), "batchSize": .integer(Shell.maxResultRows)]
-        find.append(fieldsOf: selection)
+        guard let kind = command.firstKey, let collection = command[kind]?.string else { return nil }
+        let selection = Self.selection(of: command)
+        let filters = selection.compactMap { $0["$match"]?.document }.filter { !$0.isEmpty }
+        let isRanking = ["$sort", "$limit"].allSatisfy { name in selection.contains { $0.contains(name) } }
+        guard !filters.contains(where: { $0.contains("_id") }), !filters.isEmpty || isRanking else { return nil }
+        var aggregate: BSONDocument = [
+            "aggregate": .string(collection), "pipeline": .array(selection.map(BSONValue.document)),
+            "cursor": ["batchSize": .integer(Shell.maxResultRows)],
+        ]
+        aggregate = aggregate.setting("collation", command["collation"])
         var sandbox = state.sandbox
-        let found = sandbox.run(find, database: state.database).value(at: ["cursor", "firstBatch"])?.array ?? []
+        let found = sandbox.run(aggregate, database: state.database).value(at: ["cursor", "firstBatch"])?.array ?? []
         let ids = found.compactMap { $0.document?["_id"] }
         guard !ids.isEmpty else { return nil }
         self.collection = collection
         original = command
-        replacement = Self.replacingFilter(of: command, with: ["_id": ["$in": .array(ids)]])
+        replacement = Self.replacing(selection, in: command, with: ["_id": ["$in": .array(ids)]])
     }
 
     var rewrite: QueryTrace.Rewrite { { $0 == original ? replacement : $0 } }
 
-    /// The fields of a `find` for the same documents.
-    private static func selection(of command: BSONDocument) -> BSONDocument? {
+    /// The stages of a pipeline that selects the same documents; empty if the ids would not help.
+    private static func selection(of command: BSONDocument) -> [BSONDocument] {
         switch command.firstKey {
         case "find":
-            let kept = command.filter { ["filter", "sort", "skip", "limit", "collation"].contains($0.key) }
-            return BSONDocument(kept.map { ($0.key, $0.value) })
+            return [("filter", "$match"), ("sort", "$sort"), ("skip", "$skip"), ("limit", "$limit")].compactMap {
+                option, stage in
+                guard let value = command[option], value.int64 != 0, value != .document([:]) else { return nil }
+                return BSONDocument([(stage, value)])
+            }
         case "aggregate":
             let stages = command["pipeline"]?.array?.compactMap(\.document) ?? []
-            guard let filter = stages.first?["$match"], stages.allSatisfy({ listingStages.contains($0.firstKey ?? "") })
-            else { return nil }
-            return ["filter": filter]
-        case "update", "delete":
+            guard !stages.contains(where: QueryRun.regroups) else { return [] }
+            return Array(stages.prefix { ["$match", "$sort", "$skip", "$limit"].contains($0.firstKey) })
+        default:
             guard let statements = (command["updates"] ?? command["deletes"])?.array, statements.count == 1,
                 let statement = statements[0].document, let filter = statement["q"]
-            else { return nil }
+            else { return [] }
             let isMulti = statement["multi"]?.truthy ?? (statement["limit"]?.int64 == 0)
-            return isMulti ? ["filter": filter] : nil
-        default: return nil
+            return isMulti ? [["$match": filter]] : []
         }
     }
 
-    private static let listingStages: Set<String> = [
-        "$match", "$sort", "$skip", "$limit", "$project", "$set", "$addFields", "$unset",
-    ]
-
-    private static func replacingFilter(of command: BSONDocument, with filter: BSONValue) -> BSONDocument {
-        for (list, key) in [("pipeline", "$match"), ("updates", "q"), ("deletes", "q")] {
-            guard var elements = command[list]?.array, let first = elements.first?.document else { continue }
-            elements[0] = .document(first.setting(key, filter))
-            return command.setting(list, .array(elements))
+    private static func replacing(_ selection: [BSONDocument], in command: BSONDocument, with filter: BSONValue)
+        -> BSONDocument
+    {
+        if let stages = command["pipeline"]?.array {
+            let start: [BSONDocument] = [["$match": filter]] + selection.filter { $0.contains("$sort") }
+            return command.setting(
+                "pipeline", .array(start.map(BSONValue.document) + stages.dropFirst(selection.count)))
+        }
+        for list in ["updates", "deletes"] {
+            guard let statement = command[list]?.array?.first?.document else { continue }
+            return command.setting(list, [.document(statement.setting("q", filter))])
         }
         return command.setting("filter", filter).setting("skip", nil)
     }

@@ -12,13 +12,23 @@ extension QueryRun {
         for stage in stages.reversed().compactMap(\.document) {
             if let sort = stage["$sort"]?.document { return sort.keys }
             if stage.contains("$sortByCount") { return ["count"] }
-            if stage.keys.contains(where: Self.regroupingStages.contains) { break }
+            if Self.regroups(stage) { break }
         }
         return []
+    }
+
+    /// Whether the rows of a pipeline with this stage are no longer the collection's documents.
+    static func regroups(_ stage: BSONDocument) -> Bool {
+        stage.contains("$sortByCount") || stage.keys.contains(where: regroupingStages.contains)
     }
 
     func hasField(_ field: String) -> Bool {
         let path = field.split(separator: ".").map(String.init)
         return (value?.rows ?? []).contains { $0.document?.value(at: path) != nil }
     }
+}
+
+extension String {
+    /// Whether this code calls `sort` with a function or with no argument, as on an array.
+    var sortsArray: Bool { contains(/\.sort\(\s*(?:[()]|function\b|\w+\s*=>)/) }
 }

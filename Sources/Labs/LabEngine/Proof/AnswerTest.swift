@@ -105,21 +105,21 @@ struct AnswerTest {
         return "This variant changes nothing in the existing collections. Check its collection and its filter."
     }
 
-    /// The answer sorts by fields that its result lacks, so no order counts.
+    /// The answer sorts in a way that its result does not show, so no order counts.
     var ungradedOrder: String? {
-        let keys = grader.expected.sortKeys
-        guard block.order.isEmpty, grader.options.order.isEmpty, !keys.isEmpty, rows.count > 1, rows[0].document != nil
+        guard block.order.isEmpty, grader.options.order.isEmpty, rows.count > 1,
+            !grader.expected.sortKeys.isEmpty || grader.exercise.answer.sortsArray
         else { return nil }
-        return "The answer sorts by `\(keys[0])`, which is not compared, so the reverse order passes too. "
-            + "Add `order=` with fields of the result that show the order, or `order=any`."
+        let remedy =
+            rows[0].document == nil ? "`order=value`" : "`order=` with fields of the result that show the order"
+        return "The answer sorts, but the reverse order passes too. Add \(remedy), or `order=any`."
     }
 
     /// Code that passes on the data and on all variants, although it only repeats what the learner was shown.
     func hardcodedAnswer(variants: [QueryGrader]) -> String? {
         guard block.hardcodingReason?.trimmed.isEmpty ?? true else { return nil }
         let exception = "If that is acceptable, add `hardcoded=\"reason\"` to the exercise."
-        if !block.equivalents.contains("constant"), !grader.writes,
-            variants.allSatisfy({ grader.matches($0.expected) }),
+        if !grader.writes, variants.allSatisfy({ grader.matches($0.expected) }),
             let empty = grader.withoutData, grader.matches(empty.expected)
         {
             return "Typing the answer's result passes without a query. "
@@ -131,7 +131,7 @@ struct AnswerTest {
             })
         else { return nil }
         return "Code that lists the ids of the expected documents passes. "
-            + "Add an `exercise variant` that inserts another matching document. \(exception)"
+            + "Add an `exercise variant` after which another document matches. \(exception)"
     }
 
     /// The wrong code that passes on the data and on all variants.
@@ -142,12 +142,7 @@ struct AnswerTest {
         var findings: [String] = []
         var silenced = Set(block.equivalents)
         let answer = grader.exercise.answer
-        if block.order.isEmpty, grader.options.order.isEmpty, rows.count > 1, answer.contains(/\.sort\(|\$sort\b/),
-            !answer.contains(/(?s)sort.*(?:limit|\$group)/)
-        {
-            findings.append("The answer sorts, but any order passes. Add `order=` with the sorted fields.")
-            silenced.formUnion(["no-sort", "no-$sort"])
-        }
+        if block.order.contains("any"), !answer.contains("limit") { silenced.formUnion(["no-sort", "no-$sort"]) }
         let misses = grader.expected.commands.flatMap(NearMiss.all)
         for miss in misses where silenced.insert(miss.name).inserted {
             let rewrite: QueryTrace.Rewrite = { command in
@@ -161,7 +156,7 @@ struct AnswerTest {
                         + "or allow it with `equivalent=\(miss.name)`.")
             }
         }
-        let unknown = Set(block.equivalents).subtracting(misses.map(\.name) + ["constant"])
+        let unknown = Set(block.equivalents).subtracting(misses.map(\.name))
         return findings + unknown.sorted().map { "The answer has no near miss `\($0)`. Remove it from `equivalent=`." }
     }
 

@@ -105,7 +105,12 @@ package struct LabTest: Sendable {
             guard let failure = result.failure else { return nil }
             var found = result
             found.kind = .variables
-            found.failure = "Make it work with \(list), or remove such values from `variables`. \(failure)"
+            found.failure =
+                "With \(list): \(failure) Change the step or the variable, "
+                + "or add `// variables ok: reason` to a check."
+            let steps = (try? learners.session(of: 0, in: source.lab.primaryMode))?.plan.steps ?? []
+            let checks = steps.first { $0.number == result.stepNumber }?.checks ?? []
+            found.noteLine = checks.compactMap { $0.noteLine(for: .variables) }.first
             return found
         }
     }

@@ -3,7 +3,7 @@ import ShellSyntax
 
 /// Tests the comments with which an author expects an error, or silences a finding.
 extension StepProof {
-    private static let silencedKinds: [ProofResult.Kind] = [.advice, .controls, .field, .leak, .shortcut]
+    private static let silencedKinds: [ProofResult.Kind] = [.advice, .controls, .field, .leak, .shortcut, .variables]
 
     /// The first command with `// fails:` that has no error. `errors` are those of playing the commands.
     func missingError(of commands: [RouteCommand], among errors: [MoveFailure]) -> ProofResult? {
@@ -30,7 +30,9 @@ extension StepProof {
             lines += command.notes.filter { $0.kind == .exemption }.map { (.mutant, $0.line) }
         }
         let advice = "This comment silences nothing with these seeds. Remove it."
-        return notesWithoutReason
+        let withoutReason = notesWithoutReason
+        lines.removeAll { note in withoutReason.contains { $0.line == note.line } }
+        return withoutReason
             + lines.map { kind, line in
                 var found = result(.note, "\(kind.name) ok", line: line, failure: advice).asWarning
                 found.noteLine = line

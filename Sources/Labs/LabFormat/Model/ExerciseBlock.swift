@@ -48,6 +48,11 @@ package struct ExerciseBlock: Sendable, Hashable {
     package var mayImplyOrder: Bool { order.isEmpty && answers.first?.fragment.filled.contains("sort") ?? false }
 
     var parts: [Part] { answers + wrongs + variants }
+
+    /// Whether code sorts, and limits its result to several rows.
+    package static func sortsAndLimits(_ code: String) -> Bool {
+        code.contains(/\.sort\(|\$sort(?:ByCount)?\b/) && code.contains(/(?:\.limit\(|\$limit["']?\s*:)(?!\s*1\b)/)
+    }
 }
 
 extension Step {

@@ -1,10 +1,11 @@
 extension Lab {
-    /// The files that given code writes and the lab reads back, such as a test's verdict. Learners may not write them.
+    /// The files that given code or a test writes and the lab reads back, such as a test's verdict. Learners may not write them.
     ///
     /// A file that the lab's text, a shown command, a solution or an editor names is the learner's own.
     package var resultFiles: [String] {
         guard legacy.hasSafeGrading else { return [] }
-        let given = steps.flatMap(\.given).map(\.fragment.filled)
+        let given =
+            steps.flatMap(\.given).map(\.fragment.filled) + steps.flatMap(\.exercises).compactMap(\.test?.text)
         let written = given.filter { $0.containsBytes(of: "files.write(") }.flatMap { code in
             code.matches(of: /files\.write\(\s*["'`]([^"'`()]+)["'`]\s*,/).map { String($0.1) }
         }

@@ -40,8 +40,10 @@ struct SheetExercise {
     }
 
     var attributes: [String] {
+        var order = facts.order + (facts.dependsOnStorageOrder ? ["$natural"] : [])
+        if order.isEmpty, facts.sortsNeedlessly { order = ["any"] }
         let lists = [
-            ("order", facts.order + (facts.dependsOnStorageOrder ? ["$natural"] : [])), ("unordered", facts.unordered),
+            ("order", order), ("unordered", facts.unordered),
             ("ignore", facts.ignored), ("anyname", facts.renamable),
         ]
         return (facts.writes ? ["keep"] : [])

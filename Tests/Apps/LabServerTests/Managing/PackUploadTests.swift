@@ -53,6 +53,29 @@ struct PackUploadTests {
         }
     }
 
+    @Test("An exercise that a list of ids would pass is refused")
+    func hardcodedAnswer() async throws {
+        let exercise = """
+
+            ## Find it
+
+            ```shell setup
+            db.pens.insertMany([{ _id: 1, price: 2 }, { _id: 2, price: 5 }])
+            ```
+
+            ```exercise "Cheap pens"
+            ```
+
+            ```exercise answer
+            db.pens.find({ price: 2 })
+            ```
+
+            """
+        let pack = try ManagedSite.pack(["mine/first.md": ManagedSite.lab("Pens") + exercise])
+        #expect(try await managed.upload(pack: pack).body.contains("lists the ids"))
+        #expect(try await managed.get(Self.first).status == 404)
+    }
+
     @Test("A lab that is moved from the server's folder into a pack is private, and stays hidden")
     func movedLab() async throws {
         let learner = try managed.add("Learner 07")

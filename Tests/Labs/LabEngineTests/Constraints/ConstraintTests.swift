@@ -131,7 +131,11 @@ struct ConstraintTests {
             \(SampleLab.weakDefault)
             ```
 
-            ```shell wrong "only the task is named"
+            ```shell wrong "only the task is named" fails=Indexed
+            db.orders.drop()
+            ```
+
+            ```shell wrong "nothing is named"
             db.orders.drop()
             ```
             """

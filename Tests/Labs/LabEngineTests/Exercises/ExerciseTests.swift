@@ -381,7 +381,13 @@ import Testing
             query("db.orders.find({}, { paid: 1 }).sort({ total: 1, _id: 1 })", attributes: "ignore=_id"),
             "reverse order passes"
         ),
-        (query("db.orders.find().toArray().sort((a, b) => b._id - a._id)"), "any order passes"),
+        (query("db.orders.find().toArray().sort((a, b) => b._id - a._id)"), "reverse order passes"),
+        (query("db.orders.find().sort({ _id: -1 }).toArray().map(order => order._id)"), "`order=value`"),
+        (query("db.orders.find().sort({ _id: -1 }).toArray().map(order => order._id)", attributes: "order=value"), nil),
+        (
+            query("db.orders.aggregate([{ $sort: { _id: 1 } }, { $limit: 2 }])", attributes: "order=any"),
+            "lists the ids"
+        ),
         (query(), "lists the ids"), (query("db.orders.deleteMany({ paid: true })"), "lists the ids"),
         (query("db.orders.aggregate([{ $match: { paid: true } }])"), "lists the ids"),
         (query(attributes: "hardcoded=practice"), nil),

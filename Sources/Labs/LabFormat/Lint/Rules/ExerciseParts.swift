@@ -12,8 +12,7 @@ enum ExerciseParts: LabRule {
     /// In "the three largest", the sort selects the rows, and the task may or may not ask for their order.
     private static func checkOrder(of exercise: ExerciseBlock, _ findings: Findings) {
         guard exercise.mayImplyOrder, let answer = exercise.answers.first?.fragment.filled,
-            answer.contains(/\.sort\(|\$sort(?:ByCount)?\b/),
-            answer.contains(/(?:\.limit\(|\$limit["']?\s*:)(?!\s*1\b)/)
+            ExerciseBlock.sortsAndLimits(answer)
         else { return }
         findings.report(
             .missingKey, atLine: exercise.line,
