@@ -23,7 +23,7 @@ package enum LabTemplate {
         shardlab: \(Release.version)
         ---
 
-        <!-- Read more: shardlab docs write/FirstLab, or a section, as in shardlab docs LabFormat#checks -->
+        <!-- Read more: shardlab docs write/FirstLab, or a section, as in shardlab docs reference/LabFormat#checks -->
 
         ## Ship the paid orders
 
