@@ -22,9 +22,10 @@ enum ManualRoutes {
         router.get(path + "/:topic", for: .anonymous) { _, context in
             .page(try await page(named: context.parameters.require("topic")))
         }
-        router.get(path + "/:topic/:name", for: .anonymous) { request, context in
+        // With `:name`, the access rules would take the page for a lab.
+        router.get(path + "/:topic/:page", for: .anonymous) { request, context in
             let topic = try context.parameters.require("topic")
-            let name = try context.parameters.require("name")
+            let name = try context.parameters.require("page")
             if topic == "images", let image = Manual.image(named: name) {
                 return StaticFile(type: image.info.format.mediaType, bytes: image.bytes, isCompressible: false)
                     .response(to: request, cacheControl: "max-age=3600")
