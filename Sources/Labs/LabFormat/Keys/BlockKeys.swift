@@ -51,7 +51,7 @@ extension KeySet {
             YAMLKey("modes", .list(.cases(of: Mode.self)), "The modes in which the step is played; by default all."),
             .data("Files that are loaded into collections before the step's setup."),
             YAMLKey(
-                "connection", .text,
+                "connection", .address,
                 "The address at which checks begin, such as `shard-01-a/admin`; by default the lab's."),
             YAMLKey("needs", .list(.text), "The ids of earlier steps that must have passed."),
             YAMLKey(

@@ -19,7 +19,7 @@ extension KeySet {
             YAMLKey("sandbox", .registered(.sandbox), "The cluster that the lab starts with; by default two shards."),
             YAMLKey("database", .text, "The database in which commands and checks begin; by default `test`."),
             YAMLKey(
-                "connection", .text,
+                "connection", .address,
                 "The address at which checks begin, such as `shard-01-a/admin`; by default the router."),
             YAMLKey(
                 "scenario", .cases(of: ScenarioRule.self),
@@ -149,4 +149,9 @@ extension YAMLKey {
     fileprivate static func title(_ summary: String) -> YAMLKey {
         YAMLKey("title", .prose, summary, required: "Add `title: ...`")
     }
+}
+
+extension ValueKind {
+    /// The argument of `connect`.
+    static let address: ValueKind = .pattern(#"^[^\s"\\]+$"#)
 }
