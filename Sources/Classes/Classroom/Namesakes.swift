@@ -2,6 +2,9 @@ package import Storage
 
 /// Finds the names in a class that differ only by an added number, such as "Ann Lee" and "Ann Lee (2)".
 package struct Namesakes {
+    /// What follows the name in the account of a learner who has joined again without their link.
+    package static let lostLinkMarker = " (lost link"
+
     private let keys: Set<String>
 
     package init(among names: [String]) {
@@ -14,6 +17,12 @@ package struct Namesakes {
             return name
         }
         return "\(name) \u{B7} \(identifier)"
+    }
+
+    /// The name as it was entered, without an added number or `lostLinkMarker`.
+    package static func enteredName(of name: String) -> String {
+        if let marker = name.firstRange(of: lostLinkMarker) { return String(name[..<marker.lowerBound]) }
+        return withoutNumber(name) ?? name
     }
 
     /// Nil if the name has no added number.

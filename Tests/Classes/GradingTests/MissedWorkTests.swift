@@ -28,13 +28,16 @@ struct MissedWorkTests {
         try #require(try classes.addMember(named: name, to: classID, clock: 0)).id
     }
 
+    private func grades(now: Int64 = Self.tuesday + 1) throws -> ClassGrades {
+        let grader = ClassGrader(classes, rules: CourseRules(store: room.store, library: room.library))
+        return try grader.grades(of: #require(try classes.labClass(id: classID)), now: now)
+    }
+
     /// The rows of the file for Canvas, for an export with these rows.
     private func imported(_ rows: [String], now: Int64 = Self.tuesday + 1) throws -> [String] {
         let export = (["Student,ID,Section,t/base (7)", "Points Possible,,,3"] + rows).joined(separator: "\n")
-        let grader = ClassGrader(classes, rules: CourseRules(store: room.store, library: room.library))
-        let grades = try grader.grades(of: #require(try classes.labClass(id: classID)), now: now)
         let roster = try Roster(bytes: Array(export.utf8), name: "export.csv")
-        let table = try ClassImport(grades, roster: roster, of: classID, in: classes).plan.table()
+        let table = try ClassImport(grades(now: now), roster: roster, of: classID, in: classes).plan.table()
         return table.rows.dropFirst(2).map { "\($0[0])=\($0[3])" }
     }
 
@@ -56,9 +59,11 @@ struct MissedWorkTests {
         #expect(try imported(["Bo,2,A,"], now: Self.tuesday + 61) == ["Bo=0"])
     }
 
-    @Test func anAccountThatMayBeMergedIsNotZero() throws {
-        try add("Ann (2)")
-        #expect(try imported(["Ann (2),1,A,"]).allSatisfy { !$0.hasSuffix("=0") })
+    @Test(arguments: ["Ann (2)", "Ann (lost link)", "Ann (lost link 2)"])
+    func anAccountThatMayBeMergedHasMissedNothing(name: String) throws {
+        try add(name)
+        #expect(try grades().missedLabs == [[], []])
+        #expect(try imported(["\(name),1,A,"]).allSatisfy { !$0.hasSuffix("=0") })
     }
 
     @Test func aPlatformGetsZeroWhenTheLabCloses() throws {

@@ -178,6 +178,19 @@ def test_the_demo_and_practice_open_after_the_lab_and_end_its_grading(program, i
     assert "Earned after the demo or practice" in ann.get(f"{LAB_PATH}/assignment")
 
 
+def test_missed_work_is_zero_unless_it_may_be_in_a_second_account(server, instructor, ann):
+    instructor.assign(**{f"due-{LAB}": "2020-01-01T18:00"})
+    Player(server.port).join(server, "Bo").type(*SOLVE)
+    instructor.upload(f"{CLASS}/roster", "roster", "canvas.csv", ROSTER.encode())
+    assert "<span>missed</span>" in instructor.get(f"{CLASS}/gradebook")
+    assert "1 of 2 match" in instructor.get(f"{CLASS}/grades")
+    assert instructor.exported() == "0"
+
+    Player(server.port).join(server, "Ann Lee", listed="lost-link").type(*SOLVE)
+    assert "<span>missed</span>" not in instructor.get(f"{CLASS}/gradebook")
+    assert "Lee, Ann" not in instructor.get(f"{CLASS}/grades.csv")
+
+
 def sit_exam(player, *lines):
     player.post(LAB_PATH, {"do": "start"})
     player.type(*lines)

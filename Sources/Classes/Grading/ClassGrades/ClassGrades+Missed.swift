@@ -29,9 +29,7 @@ extension ClassGrades {
 }
 
 extension ClassGrades.Row {
-    fileprivate var nameKey: String {
-        NameWords.identifier(Namesakes.withoutNumber(member.person.name) ?? member.person.name)
-    }
+    fileprivate var nameKey: String { NameWords.identifier(Namesakes.enteredName(of: member.person.name)) }
 
     /// Namesakes are two people if a roster or a platform has identified both.
     fileprivate func mayBeMerged(with other: Self) -> Bool {

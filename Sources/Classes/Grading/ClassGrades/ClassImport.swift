@@ -8,7 +8,8 @@ package struct ClassImport: Sendable {
         /// See `Namesakes.label`.
         package let label: String
         package let match: RosterMatch
-        package let hasWork: Bool
+        /// Whether they have work, or have missed some.
+        package let hasGrades: Bool
     }
 
     /// A grade in the roster that the class's points would change.
@@ -41,7 +42,7 @@ package struct ClassImport: Sendable {
         learners = matches.indices.map {
             Learner(
                 person: grades.rows[$0].member.person, label: people[$0].name, match: matches[$0],
-                hasWork: !gradebook.rows[$0].scores.isEmpty)
+                hasGrades: !gradebook.rows[$0].isEmpty)
         }
         for index in matches.indices { gradebook.rows[index].rosterKey = matches[index].entry?.key ?? Roster.nobody }
         gradebook.prepareImport(matches: matches)

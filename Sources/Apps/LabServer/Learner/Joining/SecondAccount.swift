@@ -6,7 +6,7 @@ import Storage
 ///
 /// Anyone can claim a name, so the second account has no access to the first. Only its name marks it.
 package enum SecondAccount {
-    private static let marker = " (lost link"
+    private static let marker = Namesakes.lostLinkMarker
     private static let maxPerName = 8
 
     /// The names to try, in order.

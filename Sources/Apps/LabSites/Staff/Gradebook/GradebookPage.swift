@@ -50,7 +50,7 @@ struct GradebookPage {
         let text: Markup =
             grades.rows.isEmpty
             ? "Nobody has joined yet. <a href=\"\(url: address.path("projector"))\">Show the join code</a>"
-            : "Nobody has started a lab yet. Points appear here as learners work, with nothing to submit."
+            : "Points appear here as learners work on graded assignments, with nothing to submit."
         return "<div class=\"card empty\"><h2>No grades yet</h2><p>\(text)</p></div>"
     }
 
@@ -74,6 +74,7 @@ struct GradebookPage {
         let hasVerified = grades.rows.contains { $0.grades.values.contains { $0.work?.state == .verified } }
         let mark: Markup =
             " <span aria-hidden=\"true\"><b class=\"done\">✓</b> marks a grade that a replay has verified.</span>"
+        let hasMissed = missed.contains { !$0.isEmpty }
         return """
             <div class="card sheet gradebook" tabindex="0" role="region" aria-label="Points by learner and lab">
               <table>
@@ -86,7 +87,7 @@ struct GradebookPage {
                 <tfoot><tr><th scope="row">Average</th>\(labs.map(average))<td></td></tr></tfoot>
               </table>
             </div>
-            <p class="dim legend">Click a grade for its breakdown, or to change it.\(if: hasVerified, mark)</p>
+            <p class="dim legend">Click a grade for its breakdown, or to change it.\(if: hasMissed, " Missed work counts as 0.")\(if: hasVerified, mark)</p>
             """
     }
 

@@ -13,7 +13,7 @@ struct MatchList {
     private static let maxSuggestions = 3
 
     var markup: Markup {
-        let learners = platform.learners.filter(\.hasWork)
+        let learners = platform.learners.filter(\.hasGrades)
         let rows = learners.map { (learner: $0, remark: remark(on: $0)) }
         let (open, settled) = (rows.filter { $0.remark != nil }, rows.filter { $0.remark == nil })
         let matched = learners.count { $0.match.entry?.identifiers.isEmpty == false }
