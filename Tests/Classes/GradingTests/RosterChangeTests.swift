@@ -70,9 +70,9 @@ struct RosterChangeTests {
         var generator = Generator(seed: seed)
         let classes = ClassStore(try TestStore.open())
         let classID = try classes.addClass(named: "Fall", clock: 0).id
-        // Two accounts match the same entry, and only the better one's points are exported.
-        for name in ["Wei Wang", "Wang Wei", "Wei Lee"] {
-            _ = try classes.addMember(named: name, to: classID, clock: 0)
+        // "Wang Wei" is a second account.
+        for (clock, name) in zip(Int64(0)..., ["Wei Wang", "Wang Wei", "Wei Lee"]) {
+            _ = try classes.addMember(named: name, to: classID, clock: clock)
         }
         var graded: [PersonID: Int] = [:]
         for _ in 0..<20 {
@@ -84,7 +84,9 @@ struct RosterChangeTests {
             let downloads = generator.below(3) == 0
             for (member, match) in zip(members, RosterMatching(roster, members: members).matches) {
                 let student = match.entry.flatMap { roster.position(ofKey: $0.key) }.map { enrolled[$0] }
-                if let earlier = graded[member.person.id] {
+                if member.person.name == "Wang Wei" {
+                    try #require(student == nil)
+                } else if let earlier = graded[member.person.id] {
                     try #require([nil, earlier].contains(student))
                 } else {
                     try #require(student != nil)
@@ -93,7 +95,7 @@ struct RosterChangeTests {
             }
             let rows = members.map {
                 Gradebook.Row(
-                    id: String($0.person.id), name: $0.person.name, rosterKey: $0.rosterKey,
+                    id: String($0.person.id), name: $0.person.name, rosterKey: $0.rosterKey, joined: $0.joined,
                     scores: ["t/a": .init(points: 5, of: 20)])
             }
             let gradebook = Gradebook(labs: [.init(id: "t/a", title: nil, maxPoints: 20)], rows: rows)

@@ -8,15 +8,14 @@ extension ClassStore {
         guard let old = try roster(of: classID).flatMap({ try? Roster($0) }) else {
             return try setRoster(file, of: classID)
         }
-        let keys = new.keys(replacing: old)
         try progress.transaction {
             let learners = try members(of: classID).filter { $0.role == .learner }
             let exported = try exportedPeople(in: classID)
-            let entries = RosterMatching(old, members: learners).settledEntries {
+            let keys = new.settledKeys(of: learners.map(RosterMatching.Person.init), replacing: old) {
                 exported.contains(learners[$0].person.id)
             }
-            for case (let learner, let entry?) in zip(learners, entries) where keys[entry] != learner.rosterKey {
-                try setRosterKey(keys[entry], of: learner.person.id, in: classID)
+            for case (let learner, let key?) in zip(learners, keys) where key != learner.rosterKey {
+                try setRosterKey(key, of: learner.person.id, in: classID)
             }
             try setRoster(file, of: classID)
         }
@@ -39,32 +38,40 @@ extension ClassStore {
     }
 }
 
-extension RosterMatching {
-    /// Each person's entry, if it was matched by key or by ID, or a grade has been exported to it.
-    fileprivate func settledEntries(wasExported: (Int) -> Bool) -> [Roster.Entry?] {
-        let graded = Set(matches.indices.filter(wasExported).compactMap { matches[$0].entry })
-        return matches.map { match in match.entry.flatMap { match == .chosen($0) || graded.contains($0) ? $0 : nil } }
-    }
-}
-
 extension Gradebook {
     /// With the keys that its rows would have if `new` replaced the stored roster.
     func replacingRoster(_ stored: RosterFile?, with new: Roster?, exported: Set<PersonID>) -> Gradebook {
         guard let new, let old = stored.flatMap({ try? Roster($0) }) else { return self }
-        let keys = new.keys(replacing: old)
         var result = self
-        let entries = RosterMatching(old, people: rows.map(\.person)).settledEntries {
-            PersonID(rows[$0].id).map(exported.contains) == true
+        let keys = new.settledKeys(of: rows.map(\.person), replacing: old) {
+            PersonID(rows[$0].id).map(exported.contains) ?? false
         }
-        for case (let index, let entry?) in entries.enumerated() { result.rows[index].rosterKey = keys[entry] }
+        for case (let index, let key?) in keys.enumerated() { result.rows[index].rosterKey = key }
         return result
     }
 }
 
 extension Roster {
+    /// Each person's key in this roster, if their entry was matched by key or by ID, or a grade has been exported to it.
+    fileprivate func settledKeys(of people: [RosterMatching.Person], replacing old: Roster, wasExported: (Int) -> Bool)
+        -> [String?]
+    {
+        let keys = keys(replacing: old)
+        let matches = RosterMatching(old, people: people).matches
+        let graded = Set(matches.indices.filter(wasExported).compactMap { matches[$0].entry })
+        return zip(people, matches).map { person, match in
+            guard case .taken(let taken) = match else {
+                return match.entry.flatMap { match == .chosen($0) || graded.contains($0) ? keys[$0] : nil }
+            }
+            if person.rosterKey == taken.key { return keys[taken] }
+            // With a key, a second account would contest the entry. It must not pass to a namesake either.
+            return keys[taken].flatMap(entry(key:)) == nil ? Roster.dropped : nil
+        }
+    }
+
     /// The key in this roster for each entry of an earlier one. Keys change with the exported columns, and with the
     /// order of people who share an e-mail address.
-    fileprivate func keys(replacing old: Roster) -> [Entry: String] {
+    private func keys(replacing old: Roster) -> [Entry: String] {
         let before = NameIndex(old.entries)
         let after = NameIndex(entries)
         let rows = Dictionary(grouping: entries) { [$0.name] + $0.identifiers }

@@ -60,6 +60,12 @@ package struct RosterMatching: Sendable {
             self.joined = joined
             (self.name, self.rosterKey, self.uploader) = (name, rosterKey, uploader)
         }
+
+        init(_ member: Member) {
+            self.init(
+                name: member.person.name, rosterKey: member.rosterKey, identifier: member.identifier,
+                joined: member.joined)
+        }
     }
 
     /// In the order of the people.
@@ -68,10 +74,7 @@ package struct RosterMatching: Sendable {
     package let absent: [Roster.Entry]
 
     package init(_ roster: Roster, members: [Member], matcher: RosterMatcher? = nil) {
-        let people: [Person] = members.map {
-            Person(name: $0.person.name, rosterKey: $0.rosterKey, identifier: $0.identifier, joined: $0.joined)
-        }
-        self.init(roster, people: people, matcher: matcher)
+        self.init(roster, people: members.map(Person.init), matcher: matcher)
     }
 
     /// - Parameter matcher: The roster's index, if the caller has one.
