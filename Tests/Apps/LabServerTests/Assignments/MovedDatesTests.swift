@@ -119,6 +119,12 @@ struct MovedDatesTests {
         #expect(refusal?.notice == "“The Vault”: The due date must be after the opening date.")
     }
 
+    @Test func theRulesCanExtendAWindowPastMidnight() async throws {
+        try assign(opens: "2090-05-04T21:00", due: "2090-05-04T23:30", closes: nil)
+        try await move(to: "2090-05-05T00:30", days: 0, by: .rules)
+        #expect(try shownDates() == ["2090-05-04T21:00", "2090-05-05T00:30", "2090-05-05T00:30"])
+    }
+
     @Test(arguments: [Route.list, .rules, .newDate, .days])
     func anExtensionOnThePlatformIsKept(route: Route) async throws {
         try assign(opens: "2090-05-01T09:00", due: "2090-05-05T18:00", closes: "2090-05-07T18:00")

@@ -117,6 +117,8 @@ struct RulesForm {
     private mutating func moveUneditedDates() {
         var moved = stored
         let skipped = moved.moveDue(to: rules.due, in: request.dates, now: request.now)
+        // Otherwise a window that ends at 23:30 could not be extended to 00:30.
+        if let opens = moved.opens, let due = moved.due, opens >= due { moved.opens = stored.opens }
         for (field, date) in [(Assignment.Field.opens, \Assignment.opens), (.closes, \.closes)]
         where rules[keyPath: date] == stored[keyPath: date] {
             rules[keyPath: date] = moved[keyPath: date]
