@@ -97,7 +97,7 @@ struct StoredClass: WorkSource {
     /// `--due` replaces the class's due date, and extensions still apply.
     private func schedule(with deadlines: Deadlines) -> Schedule {
         var changed: Schedule = schedule
-        for lab in Set(items.map(\.lab)).union(schedule.labs) {
+        for lab in Set(items.map(\.lab)).union(schedule.chosenLabs) {
             guard var assignment = schedule.assignment(of: lab) else { continue }
             if let due = deadlines.due(of: lab) {
                 assignment.moveDue(to: due, in: ClassDate(timeZone: labClass.timeZone), now: .max)

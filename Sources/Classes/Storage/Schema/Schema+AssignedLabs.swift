@@ -62,7 +62,8 @@ extension Schema {
                 INSERT INTO begun_lab (class, person, lab)
                     SELECT class, person, lab
                     FROM member JOIN learner USING (person) JOIN attempt ON attempt.learner = learner.id
-                    WHERE (class, lab) NOT IN (SELECT class, lab FROM assignment UNION \(hiddenLabs))
+                    WHERE (person, lab) NOT IN (SELECT person, lab FROM member JOIN assignment USING (class))
+                        AND (class, lab) NOT IN (\(hiddenLabs))
                     ON CONFLICT DO NOTHING;
                 UPDATE assignment SET graded_since = \(db.dialect.now);
                 DROP TABLE hidden_lab
