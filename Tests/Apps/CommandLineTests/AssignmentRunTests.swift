@@ -50,7 +50,8 @@ extension CommandLineTests {
             _ = try run("--script", "script")
             #expect(try run("--again", "--script", "script").contains("allows 1 attempt"))
             let person = try #require(try classes.members(of: id).first).person.id
-            try classes.set(.learner, of: person, in: classes.addClass(named: "Spring", clock: 0).id, clock: 0)
+            let spring = try classes.addClass(named: "Spring", labs: ["sample/shop"])
+            try classes.set(.learner, of: person, in: spring.id, clock: 0)
             _ = try run("--class", "spring", "--script", "script")
             #expect(try classes.progress.summaries().count == 2)
             #expect(try run("--class", "Winter").contains("Choose \"Autumn\" or \"Spring\""))

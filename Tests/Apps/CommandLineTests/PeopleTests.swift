@@ -1,4 +1,7 @@
+import Classroom
 import Foundation
+import Storage
+import StoreTestSupport
 import TestSupport
 import Testing
 
@@ -76,6 +79,8 @@ extension CommandLineTests {
             try play("Lou", "")
             #expect(try !submission(of: "Lou").contains("salt"))
             try startClass()
+            let classes = ClassStore(try DataStore(folder: shardlab.folder.appending(path: "data/shardlab")))
+            try classes.setAssignments(["sample/shop": nil], of: classes.classes()[0].id)
             _ = try shardlab("run", "sample/shop", "--learner", "Lou", "--again", "--script", "-")
             try play("Lou")
             _ = try shardlab("learners", "rename", "Lou", "Lou Reed")

@@ -13,7 +13,7 @@ struct ClassCatalogueTests {
     /// 2 October 2020 and 2099, 18:00 in Berlin.
     private static let (past, future): (Int64, Int64) = (1_601_654_400, 4_094_640_000)
 
-    @Test("Its labs come first, with each learner's deadlines; the others stay open")
+    @Test("Its labs come first, with each learner's deadlines; the server's other labs are hidden")
     func deadlines() async throws {
         let site = try Site.shared()
         let labClass = try site.changeFirstClass { $0.timeZone = "Europe/Berlin" }
@@ -26,12 +26,13 @@ struct ClassCatalogueTests {
         let headers = try site.session(of: ann)
         let page = try await site.get("/", headers: headers)
         let titles = page.body.matches(of: /<h3><a [^>]*>([^<]*)/).map(\.1)
-        #expect(titles.prefix(4) == ["Lab two", "Lab three", "Lab extra", "The Shop"])
+        #expect(titles.prefix(3) == ["Lab two", "Lab three", "Lab extra"])
+        #expect(!titles.contains("The Shop"))
         #expect(page.body.contains("Overdue: Fri 2 Oct 2020, 18:00") && page.body.contains("1 overdue"))
         #expect(page.body.contains("<h1>My class") && page.link("Dashboard") == nil)
         // Its prerequisite is not in the class.
         #expect(page.link("Start") == "/labs/sample/three" && !page.body.contains("locked"))
-        #expect(try await site.get("/labs/sample/shop", headers: headers).status == 200)
+        #expect(try await site.get("/labs/sample/shop", headers: headers).status == 404)
 
         let extended = try await site.get("/", headers: site.session(of: bo)).body
         #expect(extended.contains("Extended to Fri 2 Oct 2099") && !extended.contains("Overdue"))

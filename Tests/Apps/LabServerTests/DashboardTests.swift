@@ -130,7 +130,7 @@ struct DashboardTests {
         let projector = try await group.dashboard("/projector").body
         #expect(projector.contains("<b>2</b> have joined") && !projector.contains("Learner 08"))
 
-        let empty = try group.classes.addClass(named: "Empty", clock: 0)
+        let empty = try group.classes.addClass(named: "Empty", labs: ["sample/shop"])
         let instructor = try await SmallClass.add("Instructor 2", as: .instructor, to: empty, on: group.site)
         for part in ["", "/projector"] {
             let body = try await group.site.get("/classes/\(empty.id)\(part)", headers: instructor.headers).body

@@ -188,7 +188,7 @@ struct JoinTests {
         let lab = "/labs/sample/two?course=shops"
         let page = try await site.get(lab)
         #expect(page.status == 401 && page.body.contains("name=\"next\" value=\"\(lab)\""))
-        #expect(page.body.contains("Join to open \u{201C}Lab two\u{201D}"))
+        #expect(!page.body.contains("Lab two"), "Only the titles of bundled labs are public.")
         #expect(try await site.post("/name", ["name": "Ann", "next": lab]).headers[.location] == lab)
         let code = try site.changeFirstClass().code
         #expect(try await site.post("/join/\(code)", ["name": "Bo", "next": lab]).headers[.location] == lab)

@@ -1,6 +1,7 @@
 import Classroom
 import LabHosting
 import Storage
+import StoreTestSupport
 import TestSupport
 import Testing
 
@@ -73,7 +74,7 @@ struct ReviewTests {
     @Test("The learner, the attempt and the lab must belong to the class")
     func boundaries() async throws {
         let group = try await SmallClass(deadlines: ["sample/shop": nil])
-        let other = try group.classes.addClass(named: "Other", clock: 0)
+        let other = try group.classes.addClass(named: "Other", labs: ["sample/shop"])
         let stranger = try await SmallClass.add("Stranger", as: .learner, to: other, on: group.site)
         try await group.site.type("1", at: lab, headers: stranger.headers)
         let foreign = try #require(group.site.host.store.summaries().first).attempt.id

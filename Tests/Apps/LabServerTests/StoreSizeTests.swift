@@ -138,13 +138,14 @@ struct StoreSizeTests {
                 try db.execute(
                     sql: """
                         INSERT INTO class (name, code, secret, admission, has_all_labs, counts_home_work, time_zone, created)
-                        VALUES ('Other', ?, '', 'code', TRUE, FALSE, 'UTC', 0)
+                        VALUES ('Other', ?, '', 'code', FALSE, FALSE, 'UTC', 0)
                         """,
                     arguments: ["CODE\(number)"])
             }
             for number in 1...otherPeople { _ = try DataStore.addPerson(named: "Other \(number)", clock: 7, db) }
             try db.execute(
                 sql: """
+                    INSERT INTO assignment (class, lab) SELECT id, 'sample/shop' FROM class WHERE name = 'Other';
                     INSERT INTO member (class, person, role, joined)
                         SELECT 2 + person % \(otherClasses), person, 'learner', 0 FROM learner WHERE since = 7;
                     INSERT INTO session (hash, person, created, expires) SELECT id, person, 0, 0 FROM learner WHERE since = 7;

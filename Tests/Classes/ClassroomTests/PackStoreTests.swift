@@ -46,7 +46,9 @@ struct PackStoreTests {
     func publishing() throws {
         let other = try classes.addClass(named: "Networks", clock: 1)
         _ = try add("t")
-        #expect(try classes.schedule(of: labClass).contains("t/lab") && !classes.schedule(of: other).contains("t/lab"))
+        for each in [labClass, other] { try classes.setAssignments(["t/lab": nil], of: each.id) }
+        #expect(try classes.schedule(of: labClass).contains("t/lab"))
+        #expect(try !classes.schedule(of: other).contains("t/lab"))
         try classes.publish(["t/lab"])
         #expect(try classes.schedule(of: other).contains("t/lab"))
     }

@@ -17,9 +17,9 @@ import Testing
 
     private func schedule() throws -> Schedule { try classes.schedule(of: #require(try classes.labClass(id: id))) }
 
-    @Test("A new class has all labs, until some are chosen")
+    @Test("A new class has no labs, until some are chosen")
     func labs() throws {
-        #expect(try schedule().contains("t/any"))
+        #expect(try schedule().labs.isEmpty)
         try classes.setAssignments(["t/a": nil, "t/b": 100], of: id, hasAllLabs: false)
         #expect(try schedule().contains("t/a") && !schedule().contains("t/any"))
         #expect(try schedule().deadlines == ["t/b": 100])
@@ -72,6 +72,7 @@ import Testing
         #expect(!others.contains(salt))
         try classes.progress.rename(person: ada.id, to: "Ada L")
         try classes.replaceCode(of: id)
+        try classes.setAssignments(["t/a": nil], of: id)
         #expect(try classes.enrolment(of: #require(try classes.progress.person(id: ada.id)), lab: "t/a")?.salt == salt)
     }
 }

@@ -1,4 +1,5 @@
 package import Classroom
+import SQLDatabase
 package import Storage
 import Testing
 
@@ -26,6 +27,15 @@ extension ClassStore {
         let labClass = try addClass(named: name, clock: clock)
         try assignImplicitly(labs, to: labClass.id)
         return labClass
+    }
+
+    /// Lets a member open a lab that is neither assigned nor bundled, as if they had begun it in an earlier release.
+    package func keepOpen(_ lab: String, for person: PersonID, in classID: ClassID) throws {
+        try progress.write { db in
+            try db.execute(
+                sql: "INSERT INTO begun_lab (class, person, lab) VALUES (?, ?, ?)", arguments: [classID, person, lab])
+            try DataStore.markSchedulesChanged(of: classID, db)
+        }
     }
 
     /// Nil removes the extension.

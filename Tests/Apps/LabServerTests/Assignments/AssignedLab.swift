@@ -70,6 +70,12 @@ final class AssignedLab {
         try managed.classes.changeSchedule(of: classID ?? managed.classID) { $0.assignments[Self.id] = rules }
     }
 
+    /// Leaves the class without assignments, and the lab open to the learner.
+    func unassign(in classID: ClassID? = nil) throws {
+        try managed.classes.setAssignments([:], of: classID ?? managed.classID, hasAllLabs: false)
+        try managed.classes.keepOpen(Self.id, for: learner.person.id, in: classID ?? managed.classID)
+    }
+
     var rules: Assignment? { get throws { try managed.schedule.assignments[Self.id] } }
 
     /// Sends the form of a staff page as it was loaded, with some fields changed. An empty value unticks a box.

@@ -63,6 +63,7 @@ struct AssignmentTests {
     }
 
     @Test func courseModesApplyWithoutTheCourseInTheURL() async throws {
+        try site.classes.setAssignments([:], of: site.classID, hasAllLabs: false)
         try await site.post(site.path("labs"), ["do": "save", "lab": "sample/extra"])
         for (query, status) in [("", 200), ("?mode=challenge", 403), ("?mode=demo", 403)] {
             #expect(try await site.get("/labs/sample/extra" + query, as: lab.learner).status == status)
@@ -97,7 +98,7 @@ struct AssignmentTests {
     }
 
     @Test func workOnAnUnassignedLabCountsOnceItIsHomework() async throws {
-        try site.classes.setAssignments([:], of: site.classID, hasAllLabs: false)
+        try lab.unassign()
         try await lab.insert()
         try lab.assign(.homework)
         #expect(try [lab.grade(), lab.grade(in: lab.joinSecondClass())] == ["6 of 8", "no grade"])
@@ -107,7 +108,7 @@ struct AssignmentTests {
     func workOfAFinishedClassIsNeitherContinuedNorAdopted(isDeleted: Bool) async throws {
         try await lab.insert()
         let spring = try lab.joinSecondClass()
-        try site.classes.setAssignments([:], of: spring, hasAllLabs: false)
+        try lab.unassign(in: spring)
         if isDeleted {
             try site.classes.deleteClass(site.classID)
         } else {

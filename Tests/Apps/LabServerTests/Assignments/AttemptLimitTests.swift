@@ -43,6 +43,7 @@ struct AttemptLimitTests {
         // A server does this when it starts.
         let site = lab.managed.site
         try site.host.store.recordPuzzles(among: [site.labs.edition(of: AssignedLab.id).lab])
+        if isPuzzle { try lab.unassign() }
         return lab
     }
 
@@ -87,7 +88,7 @@ struct AttemptLimitTests {
 
     @Test func practiceIsNeverOverTheLimit() async throws {
         let lab = try Self.lab(isPuzzle: false)
-        try await lab.type("1")
+        try await lab.insert()
         try lab.assign(.homework) { ($0.maxAttempts, $0.solutions) = (1, .open) }
         try await lab.insert(query: "?seed=7")
         let submitted = try await lab.send(["do": "line", "line": ":submit"], "?seed=7")

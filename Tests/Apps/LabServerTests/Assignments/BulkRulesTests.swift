@@ -101,9 +101,10 @@ struct BulkRulesTests {
             (["lab": "sample/none"], "no such lab"),
         ])
     func badInput(fields: [String: String], reason: String) async throws {
+        let before = try site.schedule.assignments
         let page = try await preview(["shop", "two"], fields.merging(["confirmed": "1"]) { $1 })
         #expect(try #require(page.notice).contains(reason))
         #expect(page.body.contains("value=\"sample/two\" checked"))
-        #expect(try site.schedule.labs.isEmpty)
+        #expect(try site.schedule.assignments == before)
     }
 }

@@ -69,6 +69,7 @@ struct ConfirmationTests {
     @Test func assigningAPack() async throws {
         try site.classes.setAssignments([:], of: site.classID, hasAllLabs: false)
         try await site.upload(pack: ManagedSite.pack())
+        try site.classes.keepOpen("mine/first", for: lab.learner.person.id, in: site.classID)
         try await site.site.type(
             "db.items.insertOne({ _id: 1 })", ":check", at: "/labs/mine/first", headers: lab.learner.headers)
         try await change("Assign all as Homework", on: site.latestPack)

@@ -32,8 +32,9 @@ struct ExamTests {
 
     @Test func exposingAnExamNeedsConfirmation() async throws {
         let exam = ["exam": "on", "opens": "2098-01-01T00:00", "due": "2098-01-02T00:00", "solutions": "withheld"]
+        _ = try site.classes.addClass(named: "Spring", labs: [AssignedLab.id])
         let question = try await lab.saveRules(exam)
-        #expect(question.body.contains("Anybody in another class"))
+        #expect(question.body.contains("Another class on this server has this lab too"))
         try await site.confirm(question)
         let saved = try lab.rules
         for (change, warning) in [

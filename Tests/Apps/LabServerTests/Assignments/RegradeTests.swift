@@ -205,7 +205,9 @@ struct RegradeTests {
     @Test func outsideAClassTheLearnerIsOfferedTheMove() async throws {
         try site.classes.setAssignments([:], of: site.classID, hasAllLabs: false)
         try await upload(count: 1)
-        let user = try await learner("A", Self.insertTwo, ":check")
+        let user = try site.add("A")
+        try site.classes.keepOpen(Self.id, for: user.person.id, in: site.classID)
+        try await site.site.type(Self.insertTwo, ":check", at: Self.page, headers: user.headers)
         try await upload(count: 2)
         let offer = try await site.get(Self.page, as: user)
         #expect(offer.body.contains("would have 4 of 4 in the new edition"))

@@ -30,18 +30,20 @@ struct RulesPageTests {
         (["max-points": "-1"], "max-points", "positive"), (["mode": "demo"], "mode", "at least one mode"),
     ])
     func aMistakeIsRefusedAtItsField(fields: [String: String], field: String, cause: String) async throws {
+        let before = try site.schedule.assignments
         let page = try await save(fields)
         let message = page.body.firstMatch(of: try Regex("id=\"\(field)-problem\">[^<]*"))?[0].substring
         #expect(page.status == 400 && message?.contains(cause) == true)
-        #expect(try site.schedule.assignments.isEmpty)
+        #expect(try site.schedule.assignments == before)
     }
 
     @Test func aPresetOnlyFillsInTheForm() async throws {
+        let before = try site.schedule.assignments
         let page = try await save(["preset": "exam", "due": "2030-01-01T00:00"])
         for text in ["name=\"attempts\" value=\"1\"", "value=\"2030-01-01T00:00\"", "Not saved yet"] {
             #expect(page.body.contains(text))
         }
-        #expect(try site.schedule.assignments.isEmpty)
+        #expect(try site.schedule.assignments == before)
     }
 
     @Test func aChangeOfGradesIsPreviewedAndRecorded() async throws {

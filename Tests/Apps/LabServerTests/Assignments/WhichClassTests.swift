@@ -96,7 +96,7 @@ struct WhichClassTests {
     @Test func workWithoutAGradeSaysSo() async throws {
         try lab.assign(.practice) { $0.due = nil }
         #expect(try await lab.get().text(after: "id=\"deadline\"", ">") == "Not graded")
-        try site.classes.setAssignments([:], of: site.classID, hasAllLabs: false)
+        try lab.unassign()
         #expect(try await lab.get().text(after: "id=\"deadline\"", ">") == "Not assigned")
     }
 }

@@ -32,7 +32,8 @@ struct ClassSettingsTests {
         try await save([], [("due-sample/shop", "2026-10-23T18:00"), ("due-sample/extra", "2026-10-23T19:00")])
         #expect(try site.schedule.deadlines == ["sample/extra": Self.due + 3_600])
         try await save(["shop", "two", "three", "extra"])
-        #expect(try site.schedule.hasAllLabs && site.schedule.deadlines.isEmpty)
+        #expect(try site.schedule.labs.count == 4)
+        #expect(try site.schedule.deadlines.isEmpty)
     }
 
     @Test("A time that the clocks skip is refused, and the form keeps what was entered")

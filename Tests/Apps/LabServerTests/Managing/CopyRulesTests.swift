@@ -38,6 +38,7 @@ struct CopyRulesTests {
         #expect(try await site.get("/classes/\(copy.id)", as: teacher).body.contains("Set up the class"))
         #expect(try await preview(in: copy, days: "0").body.contains("1 due date would be in the past"))
         #expect(try await preview(in: copy, days: "9999").status == 400)
+        try site.classes.assign(["sample/two": Assignment()], to: copy)
         #expect(try await site.get("/labs/sample/two", as: learner).status == 403)
         #expect(try site.classes.packs(in: copy.id).isEmpty)
 
@@ -58,6 +59,7 @@ struct CopyRulesTests {
         let (learner, path) = (try site.launch("Ada", from: "Spring").user, "/classes/\(copy.id)/copy-rules")
         #expect(try await !site.get(path, as: other).body.contains("Fall"))
         #expect(try await preview(in: copy, as: other).notice == "Choose a class that you teach.")
+        try site.classes.assign(["sample/two": Assignment()], to: copy)
         #expect(try await site.get("/labs/sample/two", as: learner).status == 403)
         try await site.post(path, ["do": "open"], as: other)
         #expect(try await site.get("/labs/sample/two", as: learner).status == 200)

@@ -81,7 +81,7 @@ struct PackUploadTests {
         let learner = try managed.add("Learner 07")
         try site.folder.write(ManagedSite.lab("Secret title"), to: "labs/mine/first.md")
         try await eventually("the lab to be listed") {
-            try await managed.get("/", as: learner).body.contains("Secret title")
+            try await managed.get(managed.path("labs")).body.contains("Secret title")
         }
         try FileManager.default.removeItem(at: site.folder.appending(path: "labs/mine"))
         try await managed.upload(pack: ManagedSite.pack(), isHidden: true)
@@ -143,6 +143,7 @@ struct PackUploadTests {
         let (learner, administrator) = (try managed.add("Learner 07"), managed.administrator)
         try await managed.upload(pack: ManagedSite.pack())
         let copy = try managed.classes.copy(managed.labClass, named: "B", days: 7, clock: WallTime.now())
+        try managed.classes.assign(["mine/first": Assignment()], to: copy)
         #expect(try await managed.get("/classes/\(copy.id)/labs", as: administrator).body.contains("Secret title"))
 
         let easier = try ManagedSite.pack(["mine/first.md": ManagedSite.lab("Easier").replacing("== 1", with: ">= 1")])

@@ -100,7 +100,7 @@ struct PeoplePageTests {
         let (lou, twin) = (try site.add("Lou"), try site.add("Lou 2"))
         try await site.site.finish("shop", headers: twin.headers)
         let preview = try await site.post(site.path(of: twin), ["do": "merge", "into": lou.id])
-        #expect(preview.body.matches(of: /<td class="number">([^<]+)</).map(\.1) == ["4", "–", "4"])
+        #expect(preview.body.matches(of: /<td class="number">([^<]+)</).map(\.1) == ["4 of 4", "–", "4 of 4"])
         #expect(try site.names.count == 3)
         let location = try #require(await site.confirm(preview).headers[.location])
         let page = try await site.get(location)

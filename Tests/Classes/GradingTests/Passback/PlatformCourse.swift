@@ -123,6 +123,7 @@ final class PlatformCourse: Sendable {
         ])
         let accepted: AcceptedLaunch = try classes.accept(
             launch, from: platformID, expires: platform.now, clock: platform.now)
+        try classes.assign([lab: Assignment()], to: accepted.labClass)
         try classes.recordServices(
             of: launch, lab: lab, person: accepted.person.id, role: accepted.role, in: accepted.labClass.id,
             clock: platform.now)

@@ -42,7 +42,6 @@ struct PlatformDateTests {
     func dates(text: String, seconds: Int64?) { #expect(PlatformDate.seconds(text) == seconds) }
 
     @Test func theDueDateFollowsTheColumn() throws {
-        try course.classes.assign(["t/base": Assignment()], to: #require(try course.classes.labClass(id: course.id)))
         try course.solve(as: ada)
         try setDue("2026-09-28T07:00:00Z")
         #expect(course.platform.percent(of: "ada") == 0)
@@ -56,7 +55,7 @@ struct PlatformDateTests {
 
     @Test func aClassFromAnEarlierReleaseOnlyNotesTheDate() throws {
         try course.classes.progress.write { try $0.execute(sql: "UPDATE class SET adopts_dates = FALSE") }
-        try course.classes.assign(["t/base": Assignment()], to: #require(try course.classes.labClass(id: course.id)))
+        try course.classes.setAssignments([:], of: course.id)
         try setDue("2026-10-01T18:00:00Z")
         #expect(try [rules?.due, rules?.platformDue] == [nil, 1_790_877_600])
     }
