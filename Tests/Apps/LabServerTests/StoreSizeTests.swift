@@ -101,8 +101,15 @@ struct StoreSizeTests {
             costs.append(steps(from: before, to: try usage(in: small.classes.progress)))
         }
         try #require(costs[0].count > 10)
-        return costs[1].filter { sql, steps in steps > (costs[0][sql] ?? 0) + tolerance && !sql.contains("sqlite_") }
-            .keys.sorted()
+        return costs[1].filter { sql, steps in
+            // An idle machine may not have polled at all.
+            let baseline = costs[0][sql] ?? (isPolled(sql) ? steps : 0)
+            return steps > baseline + tolerance && !sql.contains("sqlite_")
+        }.keys.sorted()
+    }
+
+    private static func isPolled(_ sql: String) -> Bool {
+        sql.contains(/running_input|is_pending = TRUE|^BEGIN$|^ROLLBACK$/)
     }
 
     /// A slow input polls for a stop signal and announces itself, and the server polls for queued replays. A busy
@@ -111,8 +118,8 @@ struct StoreSizeTests {
         var steps: [String: Int] = [:]
         for (sql, end) in after {
             let start = before[sql] ?? Usage()
-            let isPolled = sql.contains(/running_input|is_pending = TRUE|^BEGIN$|^ROLLBACK$/)
-            let divisor = isPolled ? max(end.runs - start.runs, 1) : 1
+            guard end.runs > start.runs else { continue }
+            let divisor = isPolled(sql) ? end.runs - start.runs : 1
             steps[sql] = (end.steps - start.steps) / divisor
         }
         return steps
