@@ -55,7 +55,10 @@ extension LabSite {
     private var passback: PassbackJobs {
         let source = PassbackJobs.Labs(
             grader: labs.grader(of:),
-            ids: { [labs] in Set(try labs.includingPacks(of: $0).catalogue().labs.keys) })
+            ids: { [labs] labClass in
+                let exams = try ClassStore(labs.store).schedule(of: labClass).exams.keys
+                return Set(try labs.includingPacks(of: labClass).catalogue().labs.keys).union(exams)
+            })
         return PassbackJobs(classes: ClassStore(labs.store), labs: source) { message, details in
             Logger.server.warning("\(message)", metadata: details.mapValues { .string($0) })
         }

@@ -6,8 +6,9 @@ package struct ClassCopy: Sendable {
     /// The source's current packs, except those that share a name, lab or course with one of the target's.
     package let packs: [UploadedPack]
     /// By lab, with the dates moved. The solutions of graded work and the written points of exams are withheld again.
-    /// Exams get new start codes.
     package private(set) var assignments: [String: Assignment] = [:]
+    /// With new start codes. They keep their ids, which the links of a copied course have.
+    private(set) var exams: [Exam] = []
     private let source: LabClass
     private let target: ClassID
 
@@ -18,7 +19,6 @@ package struct ClassCopy: Sendable {
         packs = try ClassStore.packs(where: current, [source.id], db).filter { !own.contains(where: $0.overlaps) }
         let (schedule, dates) = (try Schedule(source, db), ClassDate(timeZone: source.timeZone))
         let missing = schedule.uploadedLabs.subtracting((own + packs).flatMap { $0.report?.labs ?? [] })
-        var newCodes: [JoinCode: JoinCode] = [:]
         for (lab, var rules) in schedule.assignments where !missing.contains(lab) {
             // A lab has a maximum once it has appeared in the grades.
             guard schedule.hasChosen(lab) || rules.maxPoints != nil else { continue }
@@ -27,11 +27,11 @@ package struct ClassCopy: Sendable {
             rules.platformDue = nil
             if rules.isGraded, rules.solutions == .open { rules.solutions = rules.isExam ? .withheld : .afterClose }
             if rules.isExam { rules.withholdsWrittenPoints = true }
-            if let old = rules.startCode {
-                rules.startCode = newCodes[old] ?? .random()
-                newCodes[old] = rules.startCode
-            }
             assignments[lab] = rules
+        }
+        for var exam in schedule.exams.values where assignments.values.contains(where: { $0.exam == exam.id }) {
+            exam.startCode = exam.startCode.map { _ in .random() }
+            exams.append(exam)
         }
     }
 
@@ -46,6 +46,12 @@ package struct ClassCopy: Sendable {
             }
             schedule.assignments[lab] = rules
         }
+        for var exam in exams {
+            schedule.exams[exam.id] = nil
+            if schedule.exam(number: exam.number) != nil { exam.number = schedule.unusedExamNumber() }
+            schedule.exams[exam.id] = exam
+        }
+        schedule.exams = schedule.exams.filter { !schedule.labs(in: $0.key).isEmpty }
     }
 
     func addPacks(clock: Int64, _ db: Database) throws {

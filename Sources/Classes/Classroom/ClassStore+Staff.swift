@@ -73,13 +73,20 @@ extension ClassStore {
             && theirs.allSatisfy { $0.value < .instructor && own[$0.key] == .instructor }
     }
 
-    /// Whether an instructor could have kept one of the person's links, and would gain access if the person got a role
+    /// Whether the staff of a class may give a person a new link during an exam: only if that opens nothing else.
+    package func isOnlyLearner(_ person: Person, in classID: ClassID) throws(StoreError) -> Bool {
+        let roles = try roles(of: person.id)
+        return !person.isAdministrator && roles == [classID: .learner]
+    }
+
+    /// Whether staff could have kept one of the person's links, and would gain access if the person got a role
     /// in this class. Nil stands for the role of administrator.
     package func linksWouldEscalate(of person: PersonID, in classID: ClassID?) throws(StoreError) -> Bool {
         let others = try people(
             where: """
                 NOT administrator AND person <> :person
-                AND person IN (SELECT person FROM member WHERE role = :role
+                AND person IN (SELECT person FROM member
+                    WHERE (role = :role OR role = 'assistant' AND class IN (SELECT class FROM exam))
                     AND class IN (SELECT class FROM member WHERE person = :person))
                 AND person NOT IN (SELECT person FROM member WHERE role = :role AND class = :class)
                 """, ["person": person, "role": Role.instructor.rawValue, "class": classID])

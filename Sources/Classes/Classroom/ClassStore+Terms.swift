@@ -28,6 +28,7 @@ extension ClassStore {
                 rules.followsPlatform = false
                 try Self.change(Assignment(), to: rules, of: lab, in: copy.id, db)
             }
+            for exam in content.exams { try Self.store(exam, as: exam.id, in: copy.id, db) }
             let query = "SELECT person FROM member WHERE class = ? AND role = '\(Role.instructor.rawValue)'"
             for person in try PersonID.fetchAll(db, sql: query, arguments: [source.id]) {
                 try Self.set(.instructor, of: person, in: copy.id, clock: clock, db)

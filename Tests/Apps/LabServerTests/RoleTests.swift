@@ -31,11 +31,13 @@ struct RoleTests {
             "GET /preview/version", "GET /docs", "GET /docs/{topic}", "GET /docs/{topic}/{page}",
         ]
         /// The routes below these only concern the caller's own work and account.
-        static let ownRoots: Set<Substring> = ["labs", "courses", "sandbox", "keys", "account", "join", "driver-port"]
+        static let ownRoots: Set<Substring> = [
+            "labs", "exams", "courses", "sandbox", "keys", "account", "join", "driver-port",
+        ]
         /// The list has only the caller's own classes.
         static let classList = "GET /classes"
         static let askingForHelp = "/labs/{topic}/{name}/help"
-        /// An assistant reads work, replies, grades written answers and replaces start codes, but changes nothing else
+        /// An assistant reads work, replies, grades written answers and supervises exams, but changes nothing else
         /// and exports nothing.
         static let assistants: Set<String> = Set(
             [
@@ -44,11 +46,13 @@ struct RoleTests {
                 "/verify/progress", "/people", "/people/{person}", "/people/{person}/labs/{topic}/{name}",
                 "/people/{person}/labs/{topic}/{name}/film", "/people/{person}/labs/{topic}/{name}/output",
                 "/people/{person}/grades/{topic}/{name}", "/questions/{topic}/{name}",
-                "/questions/{topic}/{name}/{question}", "/guide/{topic}/{name}", "/start-code/{topic}/{name}",
+                "/questions/{topic}/{name}/{question}", "/guide/{topic}/{name}", "/exams/{number}",
+                "/exams/{number}/code",
             ].map { "GET /classes/{class}\($0)" } + [
                 "POST /classes/{class}/names", "POST /classes/{class}/help/{request}",
                 "POST /classes/{class}/questions/{topic}/{name}/{question}",
-                "POST /classes/{class}/start-code/{topic}/{name}",
+                "POST /classes/{class}/exams/{number}", "POST /classes/{class}/exams/{number}/code",
+                "POST /classes/{class}/people/{person}/grades/{topic}/{name}",
             ])
         static let formsAfterEnd: Set<String> = Set(
             ["grades", "grades/roster", "names", "people/{person}", "settings"].map { "/classes/{class}/\($0)" })
@@ -63,7 +67,7 @@ struct RoleTests {
 
         static let withHiddenNames: [String] =
             (["", "/projector", "/view", "/skills", "/questions/{topic}/{name}", "/guide/{topic}/{name}"]
-            + ["/start-code/{topic}/{name}"]
+            + ["/exams/{number}/code"]
             + ["", "/film", "/output"].map { "/people/{person}/labs/{topic}/{name}\($0)" }).map {
                 "GET /classes/{class}\($0)"
             }

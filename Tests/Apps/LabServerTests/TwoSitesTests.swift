@@ -69,7 +69,8 @@ struct TwoSitesTests {
         let foreign = try classes.addClass(named: "Other", clock: 0)
         func check(_ comment: Comment) async throws {
             let memberships = try classes.memberships(of: managed.administrator.person)
-            let cached: [Schedule] = try await other.site.authenticator.classes(memberships).map(\.schedule)
+            let account = Account(person: managed.administrator.person, memberships: memberships)
+            let cached: [Schedule] = try await other.site.authenticator.classes(of: account).map(\.schedule)
             #expect(try cached == memberships.map { try classes.schedule(of: $0.labClass) }, comment)
         }
         let changes: [(Comment, () async throws -> Void)] = [

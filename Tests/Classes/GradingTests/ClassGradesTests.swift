@@ -213,7 +213,7 @@ import Testing
         lenient.labClass.countsHomeWork = true
         let file = try upload(home.prepare(person.learner).text)
         let changes: [(inout Assignment) -> Void] = [
-            { $0.modes = [.challenge] }, { $0.maxAttempts = 2 }, { $0.isExam = true },
+            { $0.modes = [.challenge] }, { $0.maxAttempts = 2 }, { $0.exam = "exams/1" },
         ]
         for change in changes {
             var rules = Assignment()

@@ -1,4 +1,5 @@
 package import Classroom
+import LabLibrary
 import SQLDatabase
 package import Storage
 import Testing
@@ -44,6 +45,6 @@ extension ClassStore {
     }
 
     package func enrolment(of person: Person, lab: String) throws -> Enrolment? {
-        try access(of: person.learner, to: lab).enrolment
+        try access(of: person.learner, to: lab, in: LabSearchPath(folders: [])).enrolment
     }
 }

@@ -28,7 +28,7 @@ package struct ReviewedInput: Sendable, Hashable {
     private static let maxLength = 200
 
     /// The input as its journal records it, without a replay.
-    init(_ line: JournalLine, after previous: JournalLine?) {
+    package init(_ line: JournalLine, after previous: JournalLine?) {
         (number, step, clock) = (line.n, line.record.step, line.clock)
         text = Self.shortened(line.input.line())
         isExternal = line.input.isExternal

@@ -47,7 +47,10 @@ extension SiteRouter {
     package func addPages(_ access: SiteAccess, _ authenticator: Authenticator, labs: LabProvider) {
         let services: SiteServices = authenticator.services
         if access != .owner {
-            let assignments = AssignmentRoutes(services: services, labs: labs)
+            let exams = ExamRoutes(authenticator: authenticator, labs: labs)
+            let assignments = AssignmentRoutes(services: services, labs: labs, exams: exams)
+            exams.add(to: self)
+            add(middleware: RunningExamMiddleware(authenticator: authenticator))
             add(middleware: AssignmentMiddleware(routes: assignments))
             assignments.add(to: self)
             add(middleware: HiddenNames())

@@ -17,9 +17,10 @@ struct VerifiedLaunch: Sendable {
     let person: Person
     let labClass: LabClass
     let role: Role
-    /// The linked lab and course. Each is nil if it is not available to the class.
+    /// The linked lab or exam, and the course. Each is nil if it is not available to the class.
     private(set) var lab: String?
     private(set) var course: String?
+    private var exam: Exam?
     /// The page that the link opens for a learner; nil for the catalogue.
     private(set) var path: String?
 
@@ -32,6 +33,13 @@ struct VerifiedLaunch: Sendable {
         }
         let classes = ClassStore(labs.store)
         let schedule: Schedule = try classes.schedule(of: labClass)
+        if let exam = launch.lab.flatMap({ schedule.exams[$0] }) {
+            lab = exam.id
+            self.exam = exam
+            path = ExamSitting(exam, of: person.id, in: schedule).path
+            if role == .learner { try adoptDueDate(of: exam.id, labs: labs) }
+            return
+        }
         let catalogue: Catalogue = try labs.including(schedule.packs.map { [$0] } ?? []).catalogue()
         let linkedCourse: Course? = launch.course.flatMap(catalogue.course)
         var (linked, address): ([String], LabAddress?) = ([], nil)
@@ -67,7 +75,7 @@ struct VerifiedLaunch: Sendable {
         guard labClass.ended == nil else { return }
         switch launch.due {
         case .unknown: return
-        case .same: new.setPlatformDue(old.assignments[lab]?.platformDue, of: lab, for: person.id)
+        case .same: new.setPlatformDue(old.rules(of: lab)?.platformDue, of: lab, for: person.id)
         case .never: new.setPlatformDue(nil, of: lab, for: person.id)
         case .date(let due): new.setPlatformDue(due, of: lab, for: person.id)
         }
@@ -81,6 +89,7 @@ struct VerifiedLaunch: Sendable {
         if path == nil, let missing = launch.lab ?? launch.course { return notFound(missing, context) }
         guard role > .learner else { return .seeOther(path ?? "/", setting: LearnerView.leaving(context)) }
         let address = ClassAddress(labClass)
+        if let exam { return .seeOther(address.exam(exam)) }
         return .seeOther(path.map { address.path(LearnerView.part, [(ReturnPath.field, $0)]) } ?? address.path())
     }
 

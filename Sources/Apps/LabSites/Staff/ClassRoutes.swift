@@ -16,7 +16,6 @@ struct ClassRoutes: Sendable {
         RegradeRoutes(services: services, labs: labs, grader: grader, jobs: jobs).add(to: router)
         QuestionRoutes(services: services, labs: labs).add(to: router)
         PassbackRoutes(services: services, labs: labs).add(to: router)
-        StartCodeRoutes(services: services, labs: labs).add(to: router)
         ManagingRoutes(services: services, labs: labs).add(to: router)
     }
 }

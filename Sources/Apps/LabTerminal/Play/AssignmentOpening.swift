@@ -1,6 +1,7 @@
 import Classroom
 import LabEngine
 import LabFormat
+import LabLibrary
 import LabViews
 import Storage
 import SystemIO
@@ -8,6 +9,7 @@ import SystemIO
 /// Applies a learner's assignments to `shardlab run` on a server's store, as the server does in a browser.
 struct AssignmentOpening {
     private let lab: Lab
+    private let library: LabSearchPath
     private let learner: String
     private let className: String?
     private let isPractice: Bool
@@ -15,13 +17,17 @@ struct AssignmentOpening {
     private let access: LabAccess
 
     /// - Throws: an error if the lab cannot be opened in this way.
-    init(_ lab: Lab, learner: String, className: String?, mode: Mode, isPractice: Bool, in store: DataStore) throws {
+    init(
+        _ lab: Lab, from library: LabSearchPath, learner: String, className: String?, mode: Mode, isPractice: Bool,
+        in store: DataStore
+    ) throws {
+        self.library = library
         self.lab = lab
         self.learner = learner
         self.className = className
         self.isPractice = isPractice
         classes = ClassStore(store)
-        access = try classes.access(of: learner, to: lab.id, className: className)
+        access = try classes.access(of: learner, to: lab.id, in: library, className: className)
         if let refusal = access.refusal(toOpen: mode, isPractice: isPractice, now: WallTime.now()) {
             throw PlainError(refusal)
         }
@@ -51,34 +57,20 @@ struct AssignmentOpening {
         try? classes.recordDemo(of: lab.id, by: person.id, clock: WallTime.now())
     }
 
-    /// Asks before the first attempt starts the clock or uses up an attempt.
+    /// Asks before the first attempt of a limited assignment.
     func confirmStart(canAsk: Bool) throws -> Bool {
-        guard canAsk, !isPractice, let own = access.enrolment, own.isLimited, own.startedModes.isEmpty else {
-            return true
-        }
+        guard canAsk, !isPractice, let own = access.enrolment, own.isLimited, own.sitting == nil,
+            own.startedModes.isEmpty
+        else { return true }
         try Console.printClean(lines(of: access))
-        if own.lacksStartCode, try !askForStartCode(in: own.classID) { return false }
         return try Console.confirm("Start now?")
     }
 
-    /// Asks until the code is right, or the learner enters none.
-    private func askForStartCode(in classID: ClassID) throws -> Bool {
-        guard let person = try classes.progress.person(learner: learner) else { return false }
-        while true {
-            try Console.write("Start code: ")
-            guard let code = readLine(), !code.isEmpty else { return false }
-            let refusal = try classes.enter(
-                startCode: code, of: lab.id, in: classID, by: person.id, clock: WallTime.now())
-            guard let refusal else { return true }
-            try Console.print(refusal.message)
-        }
-    }
-
-    /// Call it once the attempt has started, because its time limit counts from then. Returns the rules to show.
+    /// Call it once the attempt has started, because that can use up the limit. Returns the rules to show.
     func apply(to session: inout PersistedSession) throws -> [String] {
         session.limits = practiceLimits
         guard !isPractice, access != LabAccess() else { return [] }
-        let started: LabAccess = try classes.access(of: learner, to: lab.id, className: className)
+        let started: LabAccess = try classes.access(of: learner, to: lab.id, in: library, className: className)
         session.limits = started.limits(now: WallTime.now())
         let otherClass = started.classWithoutCredit(forAttempt: session.savedID).map {
             $0.hasEnded ? $0.notice : "\($0.notice) Choose the class with --class."
@@ -92,7 +84,8 @@ struct AssignmentOpening {
 
     /// Asks the store again, because the rules may have changed while the learner worked.
     func limitNotice(for session: Session) -> String? {
-        guard !isPractice, let current = try? classes.access(of: learner, to: lab.id, className: className) else {
+        guard !isPractice, let current = try? classes.access(of: learner, to: lab.id, in: library, className: className)
+        else {
             return nil
         }
         guard let own = current.enrolment,

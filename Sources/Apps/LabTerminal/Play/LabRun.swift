@@ -63,9 +63,12 @@ package struct LabRun {
         }
         let before = try library.course(played: course, lab: self.lab).map(guide)
         let lab = try chosenLab(before)
+        let isPractice: Bool = seed != nil || caseID != nil || step != nil
+        if isStored, !isPractice, let exam = try ExamOpening(lab: lab, from: library, learner: learner, in: store) {
+            guard try exam.start(canAsk: player.isTyped) else { return .success }
+        }
         let texts = store.restoringFiles(of: try self.texts(of: lab, in: library, for: learner, store))
         let edition = try PlayableLab.edition(texts)
-        let isPractice: Bool = seed != nil || caseID != nil || step != nil
         try before?.checkMayPlay(edition.lab.id, mode: mode, counts: mode.counts && !isPractice)
         try before?.checkEdition(edition, path: texts.path)
         // After an upgrade, no server may have told the store about the bundled puzzles yet.
@@ -73,7 +76,8 @@ package struct LabRun {
             try store.recordPuzzles(among: [edition.lab])
         }
         let assignment = try AssignmentOpening(
-            edition.lab, learner: learner, className: className, mode: mode, isPractice: isPractice, in: store)
+            edition.lab, from: library, learner: learner, className: className, mode: mode, isPractice: isPractice,
+            in: store)
         // The error for an unknown case lists the cases, so the assignment must have allowed practice first.
         let seed: UInt64? = try caseID.map { try edition.lab.seed(ofOption: $0, from: self.seed) } ?? self.seed
         let requested = SessionIdentity(
@@ -81,7 +85,8 @@ package struct LabRun {
         let puzzle: PuzzleOpening? =
             edition.lab.isPuzzle && isStored && !isPractice
             ? PuzzleOpening(
-                edition: edition, texts: texts, requested: requested, mode: mode, className: className, store: store,
+                edition: edition, texts: texts, library: library, requested: requested, mode: mode,
+                className: className, store: store,
                 canAsk: player.isTyped) : nil
         let identity =
             try (startsAgain ? puzzle : nil)?.anotherIdentity(in: assignment.scope)
@@ -139,7 +144,9 @@ package struct LabRun {
             let isLikeBundled: Bool = lab == bundled.path(id + ".md") && bundled.hasLab(id)
             return try library.texts(of: isLikeBundled ? "./" + lab : lab)
         }
-        guard let classID = try classes.access(of: learner, to: lab, className: className).enrolment?.classID else {
+        guard
+            let classID = try classes.access(of: learner, to: lab, in: library, className: className).enrolment?.classID
+        else {
             throw PlainError(
                 "\(lab) was uploaded to a class, and is not assigned to \(learner). Choose a member of that class with "
                     + "--learner, or download its pack and pass the file with --labs.")

@@ -1,5 +1,6 @@
 import LabEngine
 import LabFormat
+import LabLibrary
 import Storage
 import SystemIO
 
@@ -7,6 +8,7 @@ import SystemIO
 struct PuzzleOpening {
     let edition: LabEdition
     let texts: LogicTexts
+    let library: LabSearchPath
     let requested: SessionIdentity
     let mode: Mode
     let className: String?
@@ -33,7 +35,8 @@ struct PuzzleOpening {
         { current in
             // The assignment may have closed in the meantime.
             let assignment = try AssignmentOpening(
-                edition.lab, learner: requested.learner, className: className, mode: mode, isPractice: false, in: store)
+                edition.lab, from: library, learner: requested.learner, className: className, mode: mode,
+                isPractice: false, in: store)
             guard current.isFinished || assignment.scope?.limit == nil else {
                 throw PlainError(InputLimits.unfinishedCase)
             }

@@ -118,7 +118,11 @@ struct Export: ParsableCommand {
                 lab: lab.id, learner: SessionIdentity.unnamed, practiceSeed: seed ?? Self.defaultSeed)
         }
         let learner = try LearnerChoice(learner).stored(in: store)
-        let access: LabAccess = try ClassStore(store).access(of: learner, to: lab.id)
+        var access = LabAccess()
+        if let person = try store.person(learner: learner) {
+            let classes = try ClassStore(store).scheduledClasses(of: person).map(\.revealingExams)
+            access = LabAccess(of: person, lab: lab.id, in: classes.assigning(lab.id).last, classes: classes)
+        }
         let requested = SessionIdentity(course: course, lab: lab.id, learner: learner, salt: access.enrolment?.salt)
         return try store.identity(opening: requested, of: lab, mode: mode, scope: access.scope(isPractice: false))
     }

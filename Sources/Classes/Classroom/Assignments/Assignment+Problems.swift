@@ -7,7 +7,6 @@ extension Assignment {
         case latePercent = "late-percent"
         case modes = "mode"
         case maxPoints = "max-points"
-        case startCode = "start-code"
     }
 
     package static let attemptsRange = 1...100
@@ -26,12 +25,7 @@ extension Assignment {
             problems[.attempts] = "Enter 1 to \(Self.attemptsRange.upperBound) attempts, or leave it empty."
         }
         if let minutes, !Self.minutesRange.contains(minutes) {
-            problems[.minutes] = "Enter 1 to \(Self.minutesRange.upperBound) minutes, or leave it empty."
-        } else if minutes != nil, !isExam {
-            problems[.minutes] = "A time limit requires exam conditions. Turn them on, or remove the limit."
-        }
-        if startCode != nil, !isExam {
-            problems[.startCode] = "A start code requires exam conditions."
+            problems[.minutes] = "Enter 1 to \(Self.minutesRange.upperBound) minutes."
         }
         if lab.modes.contains(where: \.counts), gradedModes(of: lab).isEmpty {
             problems[.modes] = "Choose at least one mode other than demo."
@@ -46,11 +40,13 @@ extension Assignment {
         var problems: [Field: String] = [:]
         if isExam, opens == nil { problems[.opens] = "An exam needs an opening date." }
         guard let due else {
-            if isExam { problems[.due] = "An exam needs a due date." }
+            if isExam { problems[.due] = "An exam needs a closing date." }
             if closes != nil { problems[.due] = "A closing date needs a due date." }
             return problems
         }
-        if let opens, due <= opens { problems[.due] = "The due date must be after the opening date." }
+        if let opens, due <= opens {
+            problems[.due] = "The \(isExam ? "closing" : "due") date must be after the opening date."
+        }
         if let closes, closes < due { problems[.closes] = "The closing date must not be before the due date." }
         return problems
     }

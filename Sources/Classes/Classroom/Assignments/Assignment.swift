@@ -16,17 +16,17 @@ package struct Assignment: Sendable, Hashable, Codable {
 
     /// A preset only fills in the rules, and is not stored.
     package enum Preset: String, Sendable, CaseIterable {
-        case practice, homework, exam
+        case practice, homework
     }
 
     package static let restartWarning =
         "Points that you lost to hints, solutions and wrong answers stay lost in your grade."
 
     package var isGraded = true
-    /// Only work that was started under this rule counts, and the lab cannot be opened in any other way.
-    package var isExam = false
-    /// What a learner must enter before an exam's clock starts. Several exams can have the same code.
-    package var startCode: JoinCode?
+    /// The id of the `Exam` that the lab is part of. Only work that was started in the exam counts then.
+    package var exam: String?
+    /// Its position in the exam.
+    package var part = 0
     package var opens: Int64?
     package var due: Int64?
     /// Nil if it closes when it is due.
@@ -34,7 +34,7 @@ package struct Assignment: Sendable, Hashable, Codable {
     /// The credit for points that are earned after it is due and before it closes.
     package var latePercent = 0
     package var maxAttempts: Int?
-    /// The time limit, from the start of the first attempt. Only an exam has one.
+    /// The time limit of the whole exam.
     package var minutes: Int?
     package var modes = Set(Mode.allCases)
     package var hasHints = true
@@ -61,8 +61,10 @@ package struct Assignment: Sendable, Hashable, Codable {
         if lab.modes.contains(where: { $0.counts && allowed.contains($0) }) { modes = allowed }
     }
 
+    package var isExam: Bool { exam != nil }
+
     /// The preset that these rules are closest to.
-    package var preset: Preset { !isGraded ? .practice : isExam ? .exam : .homework }
+    package var preset: Preset { isGraded ? .homework : .practice }
 
     /// The lab's graded modes that are allowed, easiest first.
     package func gradedModes(of lab: Lab) -> [Mode] {
@@ -87,30 +89,25 @@ package struct Assignment: Sendable, Hashable, Codable {
         let allowed: [Mode] = gradedModes(of: lab)
         let isOpen: Bool = due == nil && modes == Set(Mode.allCases)
         let rules: [(String, Bool)] = [
-            ("late work", isExam && latePercent > 0), ("time limit", (minutes == nil) != (usual.minutes == nil)),
             ("attempts", maxAttempts != usual.maxAttempts),
-            ("modes", isExam ? allowed.count > 1 : !isOpen && allowed != usual.gradedModes(of: lab)),
+            ("modes", !isOpen && allowed != usual.gradedModes(of: lab)),
             ("hints", hasHints != usual.hasHints), ("solutions", solutions != usual.solutions),
             ("written points", lab.hasWrittenPoints && withholdsWrittenPoints != usual.withholdsWrittenPoints),
         ]
         return rules.filter(\.1).map(\.0)
     }
 
-    /// The rules of a preset. The dates, the maximum and an exam's start code stay.
+    /// The rules of a preset. The dates and the maximum stay.
     package func applying(_ preset: Preset, to lab: Lab, courses: [Course]) -> Assignment {
         var rules = Assignment(homework: lab, courses: courses)
         (rules.opens, rules.due, rules.closes, rules.maxPoints) = (opens, due, closes, maxPoints)
         (rules.platformDue, rules.followsPlatform) = (platformDue, followsPlatform)
         rules.course = course
         rules.isImplicit = isImplicit
-        switch preset {
-        case .homework: break
-        case .practice: (rules.isGraded, rules.modes, rules.solutions) = (false, Set(Mode.allCases), .open)
-        case .exam:
-            rules.modes = Set(rules.gradedModes(of: lab).prefix(1) + [.demo])
-            (rules.isExam, rules.maxAttempts, rules.hasHints, rules.solutions) = (true, 1, false, .withheld)
-            (rules.closes, rules.minutes, rules.withholdsWrittenPoints) = (nil, 2 * lab.minutes, true)
-            rules.startCode = startCode
+        if preset == .practice {
+            rules.isGraded = false
+            rules.modes = Set(Mode.allCases)
+            rules.solutions = .open
         }
         return rules
     }
@@ -118,7 +115,9 @@ package struct Assignment: Sendable, Hashable, Codable {
 
 extension Assignment {
     init(_ row: Row) throws {
-        (isGraded, isExam) = (try row.decode(forColumn: "is_graded"), try row.decode(forColumn: "is_exam"))
+        isGraded = try row.decode(forColumn: "is_graded")
+        exam = try row.decode(forColumn: "exam")
+        part = try row.decode(forColumn: "part")
         (opens, due) = (try row.decode(forColumn: "opens"), try row.decode(forColumn: "due"))
         (closes, latePercent) = (try row.decode(forColumn: "closes"), try row.decode(forColumn: "late_percent"))
         (maxAttempts, minutes) = (try row.decode(forColumn: "max_attempts"), try row.decode(forColumn: "minutes"))
@@ -131,18 +130,16 @@ extension Assignment {
         withholdsWrittenPoints = try row.decode(forColumn: "withholds_written_points")
         course = try row.decode(forColumn: "course")
         isImplicit = try row.decode(forColumn: "is_implicit")
-        let code: String? = try row.decode(forColumn: "start_code")
-        startCode = code.map { JoinCode($0) }
     }
 
     var columns: KeyValuePairs<String, (any SQLConvertible)?> {
         [
-            "is_graded": isGraded, "is_exam": isExam, "opens": opens, "due": due, "closes": closes,
+            "is_graded": isGraded, "exam": exam, "part": part, "opens": opens, "due": due, "closes": closes,
             "late_percent": latePercent, "max_attempts": maxAttempts, "minutes": minutes,
             "modes": modes.map(\.rawValue).sorted().joined(separator: " "), "has_hints": hasHints,
             "solutions": solutions.rawValue, "max_points": maxPoints, "platform_due": platformDue,
             "follows_platform": followsPlatform, "withholds_written_points": withholdsWrittenPoints,
-            "course": course, "start_code": startCode?.characters, "is_implicit": isImplicit,
+            "course": course, "is_implicit": isImplicit,
         ]
     }
 }

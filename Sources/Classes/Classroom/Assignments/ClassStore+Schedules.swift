@@ -18,25 +18,31 @@ extension ClassStore {
             }
             for (lab, assignment) in new.assignments.changes(since: old.assignments) {
                 try Self.change(old.assignments[lab] ?? Assignment(), to: assignment, of: lab, in: id, db)
+                if let exam = assignment?.exam, exam != old.assignments[lab]?.exam {
+                    try Self.excludeEarlierSittings(of: lab, fromExam: exam, in: id, db)
+                }
             }
+            for (key, exam) in new.exams.changes(since: old.exams) { try Self.store(exam, as: key, in: id, db) }
             for (person, allowance) in new.allowances.changes(since: old.allowances) {
                 try Self.replaceRow(
                     in: "allowance", ["class": id, "person": person],
                     with: allowance.map { ["extra_days": $0.extraDays, "extra_percent": $0.extraPercent] }, db)
             }
             func saveRows<Value: Equatable>(
-                _ table: String, _ values: KeyPath<Schedule, [PersonID: [String: Value]]>, columns: (Value) -> Columns
+                _ table: String, key: String = "lab", _ values: KeyPath<Schedule, [PersonID: [String: Value]]>,
+                columns: (Value) -> Columns
             ) throws {
                 for (person, own) in new[keyPath: values].changes(since: old[keyPath: values]) {
                     for (lab, value) in (own ?? [:]).changes(since: old[keyPath: values][person] ?? [:]) {
                         try Self.replaceRow(
-                            in: table, ["class": id, "person": person, "lab": lab], with: value.map(columns), db)
+                            in: table, ["class": id, "person": person, key: lab], with: value.map(columns), db)
                     }
                 }
             }
             try saveRows("extension", \.extensions) { ["due": $0] }
             try saveRows("platform_due", \.platformDues) { ["due": $0] }
-            try saveRows("exam_time", \.examTimes) { ["extra_minutes": $0.extraMinutes, "ends": $0.ends] }
+            try saveRows("exam_time", key: "exam", \.examTimes, columns: \.columns)
+            try saveRows("exam_start", key: "exam", \.examStarts) { ["started": $0] }
             if new.labs != old.labs { try DataStore.adoptAttempts(where: "class.id = ?", id, db) }
             try DataStore.recordGradeChange(in: id, db)
             try DataStore.markSchedulesChanged(of: id, db)
@@ -59,6 +65,34 @@ extension ClassStore {
                 sql: "UPDATE assignment SET \(after.key) = ? WHERE class = ? AND lab = ?",
                 arguments: [after.value, classID, lab])
         }
+    }
+
+    /// Nil deletes the exam.
+    static func store(_ exam: Exam?, as id: String, in classID: ClassID, _ db: Database) throws {
+        let columns = exam.map { exam -> Columns in
+            ["number": exam.number, "title": exam.title, "start_code": exam.startCode?.characters]
+        }
+        try replaceRow(in: "exam", ["class": classID, "id": id], with: columns, db)
+        guard exam == nil else { return }
+        for table in ["exam_time", "exam_start", "exam_event"] {
+            try replaceRow(in: table, ["class": classID, "exam": id], with: nil, db)
+        }
+    }
+
+    /// Accepted homework and attempts from a deleted exam must not count in the next exam that has their lab.
+    private static func excludeEarlierSittings(
+        of lab: String, fromExam exam: String, in classID: ClassID, _ db: Database
+    ) throws {
+        try db.execute(
+            sql: """
+                UPDATE class_attempt SET origin = CASE origin WHEN 'exam' THEN 'regular' ELSE origin END,
+                    is_accepted = FALSE, cutoff = NULL, due_cutoff = NULL
+                WHERE class = :class AND attempt IN (
+                    SELECT attempt.id FROM attempt JOIN learner ON learner.id = attempt.learner
+                    WHERE lab = :lab AND NOT EXISTS (
+                        SELECT 1 FROM exam_start
+                        WHERE class = :class AND exam = :exam AND exam_start.person = learner.person AND started <= began))
+                """, arguments: ["class": classID, "lab": lab, "exam": exam])
     }
 
     /// Adds assignments for the labs that the class has not chosen yet, unless it has ended.

@@ -24,22 +24,12 @@ package struct Cutoffs: Sendable, Hashable, Codable {
     }
 }
 
-/// More time for one person in one exam.
-package struct ExamTime: Sendable, Hashable {
-    /// Granted before the exam starts, and added to the time limit and the dates.
-    package var extraMinutes: Int
-    /// Granted after the exam has started: the learner can work at least until this time.
-    package var ends: Int64?
-
-    package init(extraMinutes: Int = 0, ends: Int64? = nil) { (self.extraMinutes, self.ends) = (extraMinutes, ends) }
-}
-
 /// More time for one person, in all present and future assignments of a class.
 package struct Allowance: Sendable, Hashable {
     package static let daysRange = 0...365
     package static let percentRange = 0...500
 
-    /// Added to due and closing dates.
+    /// Added to due and closing dates, except those of exams.
     package let extraDays: Int
     /// Added to time limits. The due and closing dates move by the same number of minutes.
     package let extraPercent: Int

@@ -13,12 +13,12 @@ package struct Enrolment: Sendable, Hashable, Codable {
     package let assignment: Assignment
     package let hasEnded: Bool
     package let override: GradeOverride?
-    /// Includes the person's exceptions, and their time limit once `loadAttempts` has run.
-    package private(set) var cutoffs: Cutoffs
+    /// The exam that the lab is part of; nil for staff.
+    package let sitting: ExamSitting?
+    /// Includes the person's exceptions and time limit.
+    package let cutoffs: Cutoffs
     /// The mode of each of their attempts. It is only loaded if `isLimited`.
     package private(set) var startedModes: [Mode] = []
-    /// Whether they must enter a code before they can start. It is only loaded if `isLimited`.
-    package private(set) var lacksStartCode = false
     private let limit: AttemptLimit?
     private var usage: AttemptLimit.Usage = .unlimited
     /// The graded attempts beyond the limit that no instructor has accepted. Practice is never among them.
@@ -31,17 +31,19 @@ package struct Enrolment: Sendable, Hashable, Codable {
         (role, self.assignment) = (scheduled.membership.role, assignment)
         hasEnded = scheduled.hasEnded
         salt = labClass.salt(learner: person.learner, lab: lab)
-        override = schedule.overrides[person.id]?[lab]
-        cutoffs = schedule.cutoffs(of: lab, for: person.id)
+        override = schedule.override(of: lab, for: person.id)
+        sitting = scheduled.exams.first { $0.exam.id == assignment.exam }
+        cutoffs = sitting?.cutoffs ?? schedule.cutoffs(of: lab, for: person.id)
         limit = schedule.attemptLimit(of: lab)
     }
 
     package var dates: ClassDate { ClassDate(timeZone: timeZone) }
 
-    /// Whether starting an attempt uses up attempts or time, or needs a code. The staff are not bound by any rule.
-    package var isLimited: Bool {
-        role == .learner && (assignment.maxAttempts != nil || assignment.minutes != nil || assignment.startCode != nil)
-    }
+    /// Whether the number of attempts is limited. The staff are not bound by any rule.
+    package var isLimited: Bool { role == .learner && assignment.maxAttempts != nil }
+
+    /// Whether the learner has to confirm the first attempt in a mode. In an exam, they have done so by starting it.
+    package func needsStart(in mode: Mode) -> Bool { isLimited && sitting == nil && !startedModes.contains(mode) }
 
     package var hasAttemptsLeft: Bool { !usage.isUsedUp }
 
@@ -57,7 +59,7 @@ package struct Enrolment: Sendable, Hashable, Codable {
         return AttemptScope(classID: classID, isExam: assignment.isExam, limit: limit)
     }
 
-    /// Loads `startedModes`, and applies the limits on attempts and time. Only needed if `isLimited`.
+    /// Loads `startedModes`, and applies the limit on attempts. Only needed if `isLimited`.
     package mutating func loadAttempts(of person: Person, lab: String, in store: DataStore) throws(StoreError) {
         let summaries = try store.summaries(of: person.learner, lab: lab, in: scope)
         let attempts = summaries.map(\.attempt).filter(assignment.allows(modeOf:))
@@ -67,58 +69,11 @@ package struct Enrolment: Sendable, Hashable, Codable {
             excessAttempts.subtract(try store.acceptedAttempts(of: person.learner, lab: lab, in: classID))
         }
         startedModes = attempts.compactMap { Mode(rawValue: $0.header.mode) }
-        cutoffs = cutoffs.started(at: attempts.map(\.began).min())
-        guard assignment.startCode != nil, summaries.isEmpty else { return }
-        lacksStartCode = try store.lacksStartCode(person.learner, lab: lab, in: scope)
     }
 }
 
 extension Assignment {
     package func allows(modeOf attempt: SavedAttempt) -> Bool {
         Mode(rawValue: attempt.header.mode).map(modes.contains) == true
-    }
-}
-
-/// One of a person's classes, with its assignments.
-package struct ScheduledClass: Sendable {
-    package let membership: Membership
-    package let schedule: Schedule
-
-    package init(membership: Membership, schedule: Schedule) {
-        (self.membership, self.schedule) = (membership, schedule)
-    }
-
-    package var labClass: LabClass { membership.labClass }
-    package var hasEnded: Bool { labClass.ended != nil }
-}
-
-extension [ScheduledClass] {
-    /// Whether a member of these classes sees a lab. Only a bundled one is open without an assignment.
-    package func shows(_ lab: String, isBundled: Bool, to person: PersonID) -> Bool {
-        if contains(where: { $0.schedule.contains(lab) }) { return true }
-        guard isBundled else { return contains { $0.schedule.begunLabs[person, default: []].contains(lab) } }
-        let active = filter { !$0.hasEnded }
-        return active.isEmpty || active.contains { !$0.labClass.hidesBundledLabs }
-    }
-
-    /// The classes in which a person can work on a lab. Those that they teach are only included if there is no other.
-    ///
-    /// The last is the default: the one that they launched last from a platform, or else the newest.
-    package func assigning(_ lab: String) -> [ScheduledClass] {
-        let all: [ScheduledClass] = filter { !$0.hasEnded && $0.schedule.contains(lab) }
-            .sorted { $0.membership.lastLaunch < $1.membership.lastLaunch }
-        let attended: [ScheduledClass] = all.filter { $0.membership.role == .learner }
-        return attended.isEmpty ? all : attended
-    }
-}
-
-extension ClassStore {
-    /// Oldest class first.
-    package func scheduledClasses(of person: Person) throws(StoreError) -> [ScheduledClass] {
-        var classes: [ScheduledClass] = []
-        for membership in try memberships(of: person) {
-            classes.append(ScheduledClass(membership: membership, schedule: try schedule(of: membership.labClass)))
-        }
-        return classes
     }
 }

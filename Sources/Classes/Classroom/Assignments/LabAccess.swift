@@ -1,13 +1,15 @@
 package import LabFormat
 package import Storage
-import Wording
 
 /// What a person may do with a lab. It depends on all of their classes, and never on how the lab is opened.
 package struct LabAccess: Sendable, Hashable, Codable {
-    /// Why the lab cannot be opened here, and the last second for which that holds.
+    /// Why and when the lab cannot be opened here.
     private struct Block: Sendable, Hashable, Codable {
         let reason: String
+        var from = Int64.min
         let until: Int64
+
+        func applies(now: Int64) -> Bool { now >= from && now <= until }
     }
 
     /// Nil if none of their classes has the lab.
@@ -21,8 +23,10 @@ package struct LabAccess: Sendable, Hashable, Codable {
     /// When the last exam on this lab closes for everybody.
     private var lastExamCloses: Int64?
     private var hintsWithheldUntil = Int64.min
-    /// Set by an exam in another of their classes, or by a class that awaits its rules.
-    private var block: Block?
+    /// Set by exams, or by a class that awaits its rules.
+    private var blocks: [Block] = []
+    /// The locks of exams on this lab that bind the person.
+    package var locks: [ExamLock] = []
 
     package private(set) var attendsClass = false
     /// Whether written answers may be graded without a closing date, now or once the lab is assigned.
@@ -54,10 +58,12 @@ package struct LabAccess: Sendable, Hashable, Codable {
             }
             if other.labClass.awaitsRules, !other.hasEnded, enrolment == nil || enrolment?.classID == other.labClass.id
             {
-                block = Block(reason: "Your instructor has not opened \(other.labClass.name) yet.", until: .max)
+                blocks.append(Block(reason: "Your instructor has not opened \(other.labClass.name) yet.", until: .max))
             }
             guard let rules = other.schedule.assignment(of: lab), !other.hasEnded || !isChosen else { continue }
-            let withheld: Int64 = other.schedule.solutionsWithheldUntil(for: lab) ?? .min
+            let sitting = other.exams.first { $0.exam.id == rules.exam }
+            // A release does not apply to a make-up that is still running.
+            let withheld: Int64 = max(other.schedule.solutionsWithheldUntil(for: lab) ?? .min, sitting?.end ?? .min)
             if withheld > solutionsWithheldUntil ?? .min { solutionsWithheldUntil = withheld }
             let closes: Int64 = min(
                 other.schedule.cutoffs(of: lab, for: person.id).closes ?? .max, other.labClass.ended ?? .max)
@@ -68,15 +74,30 @@ package struct LabAccess: Sendable, Hashable, Codable {
             guard rules.isExam else { continue }
             lastExamCloses = max(other.schedule.lastClose(of: lab) ?? .max, lastExamCloses ?? .min)
             // Two exams on one lab must not block each other.
-            guard other.labClass.id != enrolment?.classID, enrolment?.assignment.isExam != true,
-                case let until = isChosen ? closes : max(closes, withheld), until > block?.until ?? .min
-            else { continue }
+            guard other.labClass.id != enrolment?.classID, enrolment?.assignment.isExam != true else { continue }
+            let until = isChosen ? closes : max(closes, withheld)
             let end: String = until > closes ? "its solutions are released" : "the exam closes"
-            block = Block(
-                reason:
-                    "This lab is an exam in \(other.labClass.name). Until \(end), you cannot open it outside the exam.",
-                until: until)
+            let reason =
+                "This lab is in an exam of \(other.labClass.name). Until \(end), you cannot open it outside the exam."
+            blocks.append(Block(reason: reason, until: until))
         }
+        for retake in classes.flatMap(\.exams)
+        where retake.isRetake && retake.started == nil && retake.labs.contains(lab) {
+            blocks.append(Block(reason: "You cannot open this lab before your retake.", until: retake.end))
+            lastExamCloses = max(retake.end, lastExamCloses ?? .min)
+        }
+        let ownEnd = enrolment?.sitting?.end ?? .min
+        if let until = classes.flatMap(\.exams).map(\.excludesOtherWorkUntil).max(), until > ownEnd {
+            blocks.append(Block(reason: ExamSitting.otherWorkRefusal, from: ownEnd + 1, until: until))
+        }
+    }
+
+    private func isLocked(now: Int64) -> Bool { locks.contains { $0.period.contains(now) } }
+
+    /// A lock spares a running exam, and the review of the exam that it belongs to.
+    private func isLockedOut(now: Int64) -> Bool {
+        guard let sitting = enrolment?.sitting else { return isLocked(now: now) }
+        return now > sitting.end && locks.contains { $0.period.contains(now) && $0.classID != sitting.classID }
     }
 
     /// The assignment whose rules apply; nil for staff.
@@ -106,11 +127,12 @@ package struct LabAccess: Sendable, Hashable, Codable {
 
     /// Whether an exam on the lab has yet to close for everybody. Until then no submission is offered, because it would
     /// reveal its seed.
-    package func hasExam(now: Int64) -> Bool { now <= lastExamCloses ?? .min }
+    package func hasExam(now: Int64) -> Bool { now <= lastExamCloses ?? .min || isLocked(now: now) }
 
     /// A lab's thumbnail shows its solved state.
     package func hidesThumbnail(now: Int64) -> Bool {
-        hasExam(now: now) || lastExamCloses != nil && !offersSolutions(now: now) || now <= block?.until ?? .min
+        hasExam(now: now) || lastExamCloses != nil && !offersSolutions(now: now)
+            || blocks.contains { $0.applies(now: now) }
     }
 
     package func limits(now: Int64) -> InputLimits {
@@ -135,14 +157,13 @@ package struct LabAccess: Sendable, Hashable, Codable {
 
     /// Why the lab cannot be opened at all; nil if it can.
     package func closedReason(now: Int64) -> ClosedReason? {
-        if let block, now <= block.until { return .other(block.reason) }
+        if let block = blocks.last(where: { $0.applies(now: now) }) { return .other(block.reason) }
+        if limits(now: now).isTimeUp(now: now), learnerEnrolment?.hasEnded != true { return .timeIsUp }
+        if isLockedOut(now: now) { return .other(ExamLock.refusal) }
         guard let own = learnerEnrolment else { return nil }
         if own.hasEnded { return .other("The class \(own.className) has ended.") }
-        if let opens = own.assignment.opens, now < opens {
-            return .other("This lab opens on \(own.dates.text(opens)).")
-        }
-        guard limits(now: now).isTimeUp(now: now) else { return nil }
-        return own.isLimited && own.startedModes.isEmpty ? .other("This exam has closed.") : .timeIsUp
+        guard let opens = own.assignment.opens, now < opens, own.sitting == nil else { return nil }
+        return .other("This lab opens on \(own.dates.text(opens)).")
     }
 
     /// Why the lab cannot be opened in this way; nil if it can.
@@ -152,6 +173,7 @@ package struct LabAccess: Sendable, Hashable, Codable {
             let subject: String = mode == .demo ? "The demo" : "Practice"
             return "\(subject) is not available until the solutions of this lab are released."
         }
+        if mode == .demo || isPractice, isLocked(now: now) { return ExamLock.refusal }
         guard let own = learnerEnrolment, !own.assignment.modes.contains(mode) else { return nil }
         return "This assignment does not allow \(mode.rawValue) mode."
     }
@@ -167,34 +189,5 @@ package struct LabAccess: Sendable, Hashable, Codable {
     /// The scope of an attempt. Practice belongs to no assignment.
     package func scope(isPractice: Bool) -> AttemptScope? {
         isPractice ? nil : enrolment?.scope ?? (attendsClass ? .unassigned : nil)
-    }
-}
-
-extension ClassStore {
-    /// Looks up a learner's access for a command that uses a server's store. An unknown learner is unrestricted.
-    ///
-    /// - Parameter className: The name or join code of the class; nil for the default one.
-    package func access(of learner: String, to lab: String, className: String? = nil) throws(StoreError) -> LabAccess {
-        let person: Person? = try progress.person(learner: learner)
-        var classes: [ScheduledClass] = []
-        if let person { classes = try scheduledClasses(of: person) }
-        let named: [ScheduledClass] = classes.filter { scheduled in
-            className.map { name in
-                LearnerName.key(name) == LearnerName.key(scheduled.labClass.name)
-                    || JoinCode(name) == scheduled.labClass.code
-            } ?? true
-        }.assigning(lab)
-        if let className, named.isEmpty {
-            let names: [String] = classes.assigning(lab).map { "\"\($0.labClass.name)\"" }
-            let advice: String = names.isEmpty ? "Omit --class." : "Choose \(listed(names, "or"))."
-            throw .rejected("You are not in an active class named \"\(className)\" that assigns \(lab). \(advice)")
-        }
-        guard let person else { return LabAccess() }
-        var access = LabAccess(of: person, lab: lab, in: named.last, classes: classes)
-        if access.enrolment?.isLimited == true {
-            try access.enrolment?.loadAttempts(of: person, lab: lab, in: progress)
-        }
-        try access.otherClass?.loadAttempts(of: person, lab: lab, in: progress)
-        return access
     }
 }

@@ -21,7 +21,6 @@ package struct RuleSummary: Sendable {
         if let limit = cutoffs.timeLimit {
             rows.append(("Time limit", "\(counted((limit + 30) / 60, "minute")) from when you start"))
         }
-        if rules.startCode != nil { rows.append(("Start code", "required; the staff show it in the room")) }
         rows.append(("Worth", rules.isGraded ? Points.counted(rules.maximum(for: lab)) : "not graded"))
         let number: String = rules.maxAttempts.map { String($0) } ?? "unlimited"
         rows.append(("Attempts", rules.isGraded && rules.maxAttempts != 1 ? "\(number); the best one counts" : number))

@@ -7,12 +7,12 @@ extension Schedule {
 
     /// When the platform considers a person's work late. If it has reported no date, the class's is assumed.
     package func platformDue(of lab: String, for person: PersonID) -> Int64? {
-        platformDues[person]?[lab] ?? assignments[lab].flatMap { $0.platformDue ?? $0.due }
+        platformDues[person]?[lab] ?? rules(of: lab).flatMap { $0.platformDue ?? $0.due }
     }
 
     /// A person's own due date on the platform, if the lab follows it.
     func ownPlatformDue(of lab: String, for person: PersonID) -> Int64? {
-        guard let rules = assignments[lab], rules.followsPlatform, let own = platformDues[person]?[lab] else {
+        guard let own = platformDues[person]?[column(of: lab)], let rules = rules(of: lab), rules.followsPlatform else {
             return nil
         }
         guard own == Self.noDueDate else { return own }
@@ -27,24 +27,26 @@ extension Schedule {
                 guard let own = old.ownPlatformDue(of: lab, for: person), own > old.assignments[lab]?.due ?? .min,
                     own > rules.due ?? .max, own > extensions[person]?[lab] ?? .min
                 else { continue }
-                extensions[person, default: [:]][lab] = min(own, ClassDate.lastDeadline)
+                extend(column(of: lab), to: min(own, ClassDate.lastDeadline), for: person)
             }
         }
     }
 
     /// Sets the class's due date, as reported by a column of the platform's gradebook.
     package mutating func setPlatformDue(_ due: Int64?, of lab: String, now: Int64) {
-        guard var rules = assignments[lab], rules.platformDue != due else { return }
-        rules.platformDue = due
-        if rules.followsPlatform { rules.moveDue(to: due, in: dates, now: now) }
-        assignments[lab] = rules
+        guard column(of: lab) == lab, let old = rules(of: lab), old.platformDue != due else { return }
+        let dates = dates
+        changeRules(of: lab) { rules in
+            rules.platformDue = due
+            if rules.followsPlatform { rules.moveDue(to: due, in: dates, now: now) }
+        }
         for (person, own) in platformDues where own[lab] == due ?? Self.noDueDate { platformDues[person]?[lab] = nil }
     }
 
     /// Sets a learner's due date from a launch. A date equal to the class's is not stored, so that the learner follows
     /// later changes to the class's date.
     package mutating func setPlatformDue(_ due: Int64?, of lab: String, for person: PersonID) {
-        guard let rules = assignments[lab], case let own = due == rules.platformDue ? nil : due ?? Self.noDueDate,
+        guard let rules = rules(of: lab), case let own = due == rules.platformDue ? nil : due ?? Self.noDueDate,
             own != platformDues[person]?[lab]
         else { return }
         platformDues[person, default: [:]][lab] = own

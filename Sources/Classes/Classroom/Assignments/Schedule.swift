@@ -13,14 +13,18 @@ package struct Schedule: Sendable, Hashable {
     /// By person and lab.
     package var extensions: [PersonID: [String: Int64]] = [:]
     package var allowances: [PersonID: Allowance] = [:]
-    /// By person and lab.
+    /// Keyed by id.
+    package var exams: [String: Exam] = [:]
+    /// By person and exam.
     package var examTimes: [PersonID: [String: ExamTime]] = [:]
+    /// By person and exam, when their clock started.
+    package var examStarts: [PersonID: [String: Int64]] = [:]
     /// The due dates that a platform has sent for single learners, by person and lab.
     package var platformDues: [PersonID: [String: Int64]] = [:]
     /// By person, the labs in which their own due date is from before 0.14.0. It leaves the closing date as it is, because
     /// a later one would change grades.
     private var fixedClosings: [PersonID: Set<String>] = [:]
-    /// By person and lab.
+    /// By person and column.
     package private(set) var overrides: [PersonID: [String: GradeOverride]] = [:]
     /// Nil if the class has never had a pack.
     package let packs: ClassPacks?
@@ -43,6 +47,8 @@ package struct Schedule: Sendable, Hashable {
     package var chosenLabs: Set<String> { labs.filter(hasChosen) }
     /// By lab.
     package var deadlines: [String: Int64] { assignments.compactMapValues(\.due) }
+    /// The deadlines that an extension can move, by lab.
+    package var homeworkDeadlines: [String: Int64] { assignments.filter { !$0.value.isExam }.compactMapValues(\.due) }
 
     package func contains(_ lab: String) -> Bool { assignments[lab] != nil && !foreignLabs.contains(lab) }
 
@@ -54,10 +60,10 @@ package struct Schedule: Sendable, Hashable {
 
     package func isGraded(_ lab: String) -> Bool { assignment(of: lab)?.isGraded == true }
 
-    /// Nil if any number of attempts count. Seeing a case is worth an attempt in an exam, and starts the clock in timed work.
+    /// Nil if any number of attempts count. Seeing a case is worth an attempt in an exam.
     package func attemptLimit(of lab: String) -> AttemptLimit? {
         guard let rules = assignments[lab], let attempts = rules.maxAttempts else { return nil }
-        let allowsSkipping = puzzles.contains(lab) && !rules.isExam && rules.minutes == nil
+        let allowsSkipping = puzzles.contains(lab) && !rules.isExam
         return AttemptLimit(attempts: attempts, modes: rules.modes, allowsSkipping: allowsSkipping)
     }
 
@@ -73,20 +79,17 @@ package struct Schedule: Sendable, Hashable {
         assignments[lab.id] ?? applyingDefaults(to: Assignment(homework: lab, courses: courses))
     }
 
-    /// A person's cutoffs for a lab. An extension never shortens the time, and does not stack with extra days.
+    /// A person's cutoffs for a lab or an exam, before any clock has started. An extension never shortens the time, and
+    /// does not stack with extra days.
     ///
     /// - Parameter person: Nil for somebody without exceptions.
     package func cutoffs(of lab: String, for person: PersonID?) -> Cutoffs {
-        guard let rules = assignments[lab] else { return .unlimited }
+        guard let rules = rules(of: lab) else { return .unlimited }
+        let usual = person.flatMap { ownPlatformDue(of: lab, for: $0) } ?? rules.due
+        if let exam = rules.exam { return examCutoffs(rules, of: exam, for: person, due: usual) }
+        guard var due = usual, due != Self.noDueDate else { return .unlimited }
         let allowance: Allowance = person.flatMap { allowances[$0] } ?? Allowance()
-        let time: ExamTime? = rules.isExam ? person.flatMap { examTimes[$0]?[lab] } : nil
-        let extra = Int64((rules.minutes ?? 0) * 60 * allowance.extraPercent / 100 + (time?.extraMinutes ?? 0) * 60)
-        let limit: Int64? = rules.minutes.map { Int64($0) * 60 + extra }
-        guard var due = person.flatMap({ ownPlatformDue(of: lab, for: $0) }) ?? rules.due, due != Self.noDueDate else {
-            return Cutoffs(due: nil, closes: nil, timeLimit: limit, earliestEnd: time?.ends)
-        }
-        // An exam's clock stops when points stop counting.
-        var closes: Int64 = rules.isExam && rules.latePercent == 0 ? due : rules.closes ?? due
+        var closes: Int64 = rules.closes ?? due
         // Reading the time zone is slow, and most people have the dates of the class.
         lazy var dates = self.dates
         if allowance.extraDays > 0 {
@@ -99,12 +102,11 @@ package struct Schedule: Sendable, Hashable {
             moved.moveDue(to: due, in: dates, now: .max)
             closes = moved.closes ?? due
         }
-        due = max(due + extra, time?.ends ?? due)
-        return Cutoffs(due: due, closes: max(due, closes + extra), timeLimit: limit, earliestEnd: time?.ends)
+        return Cutoffs(due: due, closes: max(due, closes), timeLimit: nil)
     }
 
     private func movesClosing(of lab: String, for person: PersonID) -> Bool {
-        guard let rules = assignments[lab], rules.closes != nil, !rules.isExam else { return false }
+        guard let rules = assignments[lab], rules.closes != nil else { return false }
         let isExempt = rules.followsPlatform && platformDues[person]?[lab] == Self.noDueDate
         return !isExempt && !fixedClosings[person, default: []].contains(lab)
     }
@@ -114,15 +116,18 @@ package struct Schedule: Sendable, Hashable {
     /// When the assignment has closed for everybody: nil if nobody has a due date, and `.max` if a platform has
     /// exempted somebody from it.
     package func lastClose(of lab: String) -> Int64? {
-        guard let rules = assignments[lab] else { return nil }
+        guard let rules = rules(of: lab) else { return nil }
         let extended = extensions.filter { $0.value[lab] != nil }.keys
         let latestByKind = Dictionary(grouping: extended) { movesClosing(of: lab, for: $0) }.values.map { people in
             people.max { extensions[$0]?[lab] ?? .min < extensions[$1]?[lab] ?? .min }
         }
         var people: [PersonID?] = [nil] + latestByKind
         people += allowances.keys.map(Optional.some)
-        people += examTimes.filter { $0.value[lab] != nil }.keys.map(Optional.some)
-        people += platformDues.filter { $0.value[lab] != nil }.keys.map(Optional.some)
+        // After an outage, everybody has an end of their own.
+        let times = examTimes.compactMapValues { own in rules.exam.flatMap { own[$0] } }
+        people += times.filter { !$0.value.hasOnlyEnd }.keys.map(Optional.some)
+        people.append(times.max { $0.value.ends ?? .min < $1.value.ends ?? .min }?.key)
+        people += platformDues.filter { $0.value[column(of: lab)] != nil }.keys.map(Optional.some)
         let closes: [Int64] = people.compactMap { cutoffs(of: lab, for: $0).closes ?? rules.due.map { _ in .max } }
         return closes.max().map { min($0, labClass.ended ?? $0) }
     }
@@ -147,13 +152,13 @@ package struct Schedule: Sendable, Hashable {
         func rows(of table: String) throws -> [Row] {
             try Row.fetchAll(db, sql: "SELECT * FROM \(table) WHERE class = ?", arguments: [labClass.id])
         }
-        func byPersonAndLab<Value>(_ table: String, _ value: (Row) throws -> Value) throws -> [PersonID: [String:
-            Value]]
+        func byPersonAndLab<Value>(_ table: String, key: String = "lab", _ value: (Row) throws -> Value) throws
+            -> [PersonID: [String: Value]]
         {
             var values: [PersonID: [String: Value]] = [:]
             for row in try rows(of: table) {
                 let person: PersonID = try row.decode(forColumn: "person")
-                values[person, default: [:]][try row.decode(String.self, forColumn: "lab")] = try value(row)
+                values[person, default: [:]][try row.decode(String.self, forColumn: key)] = try value(row)
             }
             return values
         }
@@ -175,8 +180,12 @@ package struct Schedule: Sendable, Hashable {
             let person: PersonID = try row.decode(forColumn: "person")
             fixedClosings[person, default: []].insert(try row.decode(forColumn: "lab"))
         }
-        examTimes = try byPersonAndLab("exam_time") {
-            ExamTime(extraMinutes: try $0.decode(forColumn: "extra_minutes"), ends: try $0.decode(forColumn: "ends"))
+        if assignments.values.contains(where: \.isExam) {
+            for exam in try rows(of: "exam").map(Exam.init) { exams[exam.id] = exam }
+            examTimes = try byPersonAndLab("exam_time", key: "exam", ExamTime.init)
+            examStarts = try byPersonAndLab("exam_start", key: "exam") {
+                try $0.decode(Int64.self, forColumn: "started")
+            }
         }
         overrides = try byPersonAndLab("grade_override", GradeOverride.init)
     }

@@ -35,7 +35,7 @@ package struct SkillTable: Sendable {
 
     /// The classes with an exam on the puzzle whose solutions are not released.
     private static func classesWithholding(_ puzzle: String, now: Int64, _ db: Database) throws -> [ClassID] {
-        let query = "SELECT * FROM class WHERE id IN (SELECT class FROM assignment WHERE lab = ? AND is_exam)"
+        let query = "SELECT * FROM class WHERE id IN (SELECT class FROM assignment WHERE lab = ? AND exam IS NOT NULL)"
         return try Row.fetchAll(db, sql: query, arguments: [puzzle]).map { try Schedule(LabClass($0), db) }
             .filter { now <= $0.solutionsWithheldUntil(for: puzzle) ?? .min }.map(\.labClass.id)
     }

@@ -23,7 +23,7 @@ extension ClassDate {
     /// Forms reject other years as typos.
     package static let years = 2000...2099
     /// The start of the last day of `years`, in UTC.
-    static let lastDeadline: Int64 = LocalTime.seconds(year: years.upperBound, month: 12, day: 31)
+    package static let lastDeadline: Int64 = LocalTime.seconds(year: years.upperBound, month: 12, day: 31)
 
     /// Parses the value of a `datetime-local` field.
     package func seconds(fieldValue text: String) throws(Problem) -> Int64 {

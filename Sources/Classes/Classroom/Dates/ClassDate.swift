@@ -25,6 +25,9 @@ package struct ClassDate {
         return "\(weekday) \(parts.day ?? 1) \(month) \(parts.year ?? 0), \(time(seconds))"
     }
 
+    /// "10:41:07"
+    package func exactTime(_ seconds: Int64) -> String { "\(time(seconds)):\(Self.padded(components(seconds).second))" }
+
     /// "2026-10-02"
     package func day(_ seconds: Int64) -> String { String(fieldValue(seconds).prefix { $0 != "T" }) }
 

@@ -24,7 +24,7 @@ package enum LocalTime {
 
     static func components(_ seconds: Int64, offset: Int64 = 0) -> DateComponents {
         calendar.dateComponents(
-            [.year, .month, .day, .weekday, .hour, .minute],
+            [.year, .month, .day, .weekday, .hour, .minute, .second],
             from: Date(timeIntervalSince1970: Double(seconds) + Double(offset)))
     }
 }

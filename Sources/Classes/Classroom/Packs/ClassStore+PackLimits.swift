@@ -49,14 +49,16 @@ extension ClassStore {
     }
 
     /// Retires a version. Labs that it drops can no longer be chosen, but stay assigned if they have work, so that
-    /// their grades are kept.
+    /// their grades are kept. So do the parts of an exam.
     ///
     /// - Parameter labs: The labs of the version that replaces it.
     static func retire(_ pack: UploadedPack, keeping labs: [String], clock: Int64, _ db: Database) throws {
         try db.execute(sql: "UPDATE pack SET state = 'retired', retired = ? WHERE id = ?", arguments: [clock, pack.id])
         try DataStore.recordGradeChange(in: pack.classID, db)
         for lab in pack.report?.labs ?? [] where try !labs.contains(lab) && !hasWork(on: lab, in: pack.classID, db) {
-            try db.execute(sql: "DELETE FROM assignment WHERE class = ? AND lab = ?", arguments: [pack.classID, lab])
+            try db.execute(
+                sql: "DELETE FROM assignment WHERE class = ? AND lab = ? AND exam IS NULL",
+                arguments: [pack.classID, lab])
         }
     }
 

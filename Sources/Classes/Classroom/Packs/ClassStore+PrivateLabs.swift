@@ -21,17 +21,6 @@ extension ClassStore {
         }
     }
 
-    /// Whether another class has assigned the lab, other than as an exam whose solutions are withheld.
-    package func isOpenElsewhere(lab: String, than classID: ClassID) throws(StoreError) -> Bool {
-        let query = """
-            SELECT 1 FROM assignment WHERE lab = ? AND class <> ?
-                AND (NOT is_exam OR solutions = '\(Assignment.Solutions.open.rawValue)')
-            """
-        return try progress.read { db in
-            try Int.fetchOne(db, sql: query, arguments: [lab, classID]) != nil
-        }
-    }
-
     static func uploadedLabs(in classID: ClassID, _ db: Database) throws -> Set<String> {
         try String.fetchSet(
             db, sql: "SELECT item FROM pack JOIN pack_item ON pack = id WHERE class = ? AND kind = 'lab'",

@@ -36,7 +36,7 @@ struct ScoreUpdate {
             "SELECT id, lab FROM line_item WHERE class = ? AND NOT is_deleted"
         )
         .map { (try $0.decode(atIndex: 0), try $0.decode(atIndex: 1)) }.filter {
-            schedule.isGraded($0.lab) && schedule.labClass.ended == nil
+            schedule.hasGradedColumn($0.lab) && schedule.labClass.ended == nil
         }
         let learners = """
             SELECT person, subject FROM platform_member JOIN member USING (class, person)

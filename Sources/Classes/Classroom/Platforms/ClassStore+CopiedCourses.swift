@@ -14,13 +14,13 @@ extension ClassStore {
                 db, sql: "SELECT class FROM platform_context WHERE platform = ? AND context = ?",
                 arguments: [platform, context])
         }
-        let linking = "class IN (SELECT class FROM assignment WHERE lab = :lab)"
+        let linking = "class IN (SELECT class FROM assignment WHERE lab = :lab OR exam = :lab)"
         let query = """
             SELECT 1 FROM platform_context
             WHERE platform = :platform AND \(named.isEmpty ? linking : db.dialect.isOneOf("class", named)) AND class IN (
                 SELECT class FROM pack WHERE state = 'current'
                 UNION SELECT class FROM assignment
-                WHERE is_exam OR NOT is_graded OR NOT has_hints OR solutions = '\(Assignment.Solutions.withheld.rawValue)'
+                WHERE exam IS NOT NULL OR NOT is_graded OR NOT has_hints OR solutions = '\(Assignment.Solutions.withheld.rawValue)'
                     OR COALESCE(opens, closes, max_attempts) IS NOT NULL OR due IS NOT NULL AND NOT follows_platform)
             LIMIT 1
             """

@@ -68,14 +68,17 @@ extension ClassGrader {
         on lab: String, for person: PersonID, in labClass: LabClass, by author: PersonID, reason: String, now: Int64,
         _ change: () throws -> Void
     ) throws {
+        let column = try classes.schedule(of: labClass).column(of: lab)
         func text() throws(StoreError) -> String {
-            try grade(of: person, lab: lab, in: classes.schedule(of: labClass), now: now)?.text ?? LabGrade.noGrade
+            let schedule = try classes.schedule(of: labClass)
+            let work = try StoredWork(of: column, in: schedule, classes, people: [person])
+            return try grade(of: person, column: column, from: work, in: schedule, now: now)?.text ?? LabGrade.noGrade
         }
         try classes.progress.transaction {
             let old: String = try text()
             try change()
             try classes.addToHistory(
-                [GradeChange(person: person, lab: lab, old: old, new: text())], by: author,
+                [GradeChange(person: person, lab: column, old: old, new: text())], by: author,
                 reason: reason, in: labClass.id, clock: now)
         }
     }
@@ -108,6 +111,6 @@ extension ClassGrades {
 extension LabGrade {
     /// The fraction of the maximum, before rounding.
     fileprivate var share: Double? {
-        override.map(\.share) ?? work?.share
+        override.map(\.share) ?? work?.share ?? partPoints.map { $0 / max(maximum, .leastNormalMagnitude) }
     }
 }

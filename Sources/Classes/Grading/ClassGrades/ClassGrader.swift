@@ -48,7 +48,8 @@ package struct ClassGrader: Sendable {
     ) throws(StoreError) -> [PersonID: [String: LabGrade]] {
         var parts: [PersonID: [String: StoredWork.Part]] = work.parts
         for (person, overrides) in schedule.overrides where work.people?.contains(person) != false {
-            for lab in overrides.keys where lab == work.lab ?? lab && parts[person]?[lab] == nil {
+            for lab in overrides.keys.flatMap(schedule.labs(in:))
+            where work.labs?.contains(lab) ?? true && parts[person]?[lab] == nil {
                 parts[person, default: [:]][lab] = StoredWork.Part()
             }
         }
@@ -57,12 +58,12 @@ package struct ClassGrader: Sendable {
             for (id, part) in labs {
                 guard let assignment = schedule.assignment(of: id) else { continue }
                 var grade = LabGrade(
-                    override: schedule.overrides[person]?[id], maximum: 0,
+                    override: schedule.override(of: id, for: person), maximum: 0,
                     cutoffs: schedule.cutoffs(of: id, for: person))
                 grade.isUnreleased = work.unreleasedLabs.contains(id)
                 try add(
                     part, to: &grade, for: assignment, of: id, in: schedule, from: work,
-                    now: now)
+                    examStart: assignment.exam.flatMap { schedule.examStarts[person]?[$0] }, now: now)
                 if grade.work != nil || grade.override != nil || !grade.omissions.isEmpty {
                     grades[person, default: [:]][id] = grade
                 }
@@ -81,7 +82,7 @@ package struct ClassGrader: Sendable {
 
     private func add(
         _ part: StoredWork.Part, to grade: inout LabGrade, for assignment: Assignment, of lab: String,
-        in schedule: Schedule, from stored: StoredWork, now: Int64
+        in schedule: Schedule, from stored: StoredWork, examStart: Int64?, now: Int64
     ) throws(StoreError) {
         var (help, candidates): (HelpTally, [(GradeCandidate, Cutoffs)]) = (HelpTally(), [])
         let untimed: Cutoffs = grade.cutoffs
@@ -113,7 +114,7 @@ package struct ClassGrader: Sendable {
             guard work.attempt.header.isGraded else { continue }
             let reason: LabGrade.Reason? = Self.reason(toOmit: work, from: assignment, usage: usage)
             if reason == nil, !hasStarted {
-                grade.cutoffs = untimed.started(at: work.attempt.began)
+                grade.cutoffs = untimed.started(at: examStart ?? work.attempt.began)
                 sitting = assignment.isExam ? work : nil
                 hasStarted = true
             }
@@ -141,7 +142,7 @@ package struct ClassGrader: Sendable {
         let ended: Int64? = schedule.labClass.ended
         grade.setBestWork(
             among: candidates, latePercent: assignment.latePercent, ended: ended, now: now, grades: stored.answerGrades)
-        // Whoever starts an exam and enters nothing has 0 points, unlike an absentee.
+        // A part of an exam that was only opened has 0 points once the time is up.
         if grade.work == nil, let sitting, sitting.status.inputs == 0,
             min(now, ended ?? now) > grade.cutoffs.closes ?? .max
         {

@@ -6,27 +6,36 @@ extension ClassGrades {
     private struct Detail {
         let name: String
         let rosterIDs: String
-        let lab: Column
+        let id: String
+        let title: String
         let grade: LabGrade
     }
 
     private typealias DetailColumn = (heading: String, cell: (Detail) -> String)
 
-    /// A row for each grade, with its breakdown and the help that was used.
+    /// A row for each grade, with its breakdown and the help that was used. The parts of an exam follow it.
     ///
     /// - Parameter roster: Supplies the identifiers that distinguish learners with the same name.
     package func details(roster: Roster?) -> GradebookTable {
         let details: [Detail] = zip(rows, identifiers(on: roster)).flatMap { row, ids in
-            labs.compactMap { lab -> Detail? in
-                guard let grade = row.grades[lab.id], grade.work != nil || grade.override != nil else { return nil }
-                return Detail(name: row.member.person.name, rosterIDs: ids, lab: lab, grade: grade)
+            labs.flatMap { lab -> [Detail] in
+                guard let grade = row.grades[lab.id], grade.workPoints != nil || grade.override != nil else {
+                    return []
+                }
+                let name = row.member.person.name
+                let parts = grade.parts.compactMap { part -> Detail? in
+                    guard let grade = part.grade, grade.work != nil else { return nil }
+                    return Detail(
+                        name: name, rosterIDs: ids, id: part.lab, title: "\(lab.title): \(part.title)", grade: grade)
+                }
+                return [Detail(name: name, rosterIDs: ids, id: lab.id, title: lab.title, grade: grade)] + parts
             }
         }
         var columns: [DetailColumn] = [
             text("learner") { $0.name },
             text("roster IDs") { $0.rosterIDs },
-            text("lab") { $0.lab.id },
-            text("title") { $0.lab.title },
+            text("lab") { $0.id },
+            text("title") { $0.title },
             ("grade", { $0.grade.points.map { Points.text($0) } ?? Gradebook.Score.excusedText }),
             number("maximum") { $0.maximum },
             number("points on time") { $0.work.map { Double($0.points) } },

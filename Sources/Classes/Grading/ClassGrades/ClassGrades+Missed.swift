@@ -42,6 +42,6 @@ extension LabGrade {
     /// Whether there is neither a grade, nor work that waits for a decision or a replay.
     fileprivate var isEmpty: Bool {
         let hasUpload = omissions.contains { if case .upload = $0 { true } else { false } }
-        return work == nil && override == nil && !hasModifiedCopy && !hasUpload
+        return workPoints == nil && override == nil && !hasModifiedCopy && !hasUpload
     }
 }

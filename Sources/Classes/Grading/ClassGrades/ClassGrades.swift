@@ -5,7 +5,7 @@ package import Storage
 /// The grades of a class as a table of learners by graded assignments.
 package struct ClassGrades: Sendable {
     package struct Column: Sendable, Hashable {
-        /// The lab's id.
+        /// The id of the lab or exam.
         package let id: String
         package let title: String
         package let maxPoints: Double
@@ -17,7 +17,7 @@ package struct ClassGrades: Sendable {
 
     package struct Row: Sendable {
         package let member: Member
-        /// By lab; without the labs that the learner has not started.
+        /// By column; without those that the learner has not started.
         package let grades: [String: LabGrade]
     }
 
@@ -37,7 +37,12 @@ package struct ClassGrades: Sendable {
     /// Whether staff have graded written answers whose points the learners cannot see yet.
     package func hasUnreleasedPoints(in lab: String) -> Bool {
         schedule.assignments[lab]?.withholdsWrittenPoints == true
-            && rows.contains { $0.grades[lab]?.answers.contains { $0.grade != nil } == true }
+            && labGrades(of: lab).contains { $0.answers.contains { $0.grade != nil } }
+    }
+
+    /// All grades of a lab, which may be part of an exam.
+    package func labGrades(of lab: String) -> [LabGrade] {
+        rows.compactMap { $0.grades[schedule.column(of: lab)]?.grade(ofLab: lab) }
     }
 
     /// The grades as a `Gradebook`, with person ids as row ids. The page's totals and every download come from it.
@@ -60,21 +65,28 @@ package struct ClassGrades: Sendable {
         (self.schedule, uploads, differingAttempts) = (schedule, work.uploads, work.differingCount(in: schedule))
         attempts = work.attempts
         self.now = now
-        rows = try grader.classes.members(of: schedule.labClass.id, people: work.people).filter { $0.role == .learner }
-            .map { Row(member: $0, grades: grades[$0.person.id]?.filter { schedule.isGraded($0.key) } ?? [:]) }
-        var (ids, worked): (Set<String>, Set<String>) = (schedule.chosenLabs, [])
-        for (lab, grade) in rows.lazy.flatMap(\.grades) {
-            if !grade.isOnlyFromOtherClasses { ids.insert(lab) }
-            if grade.work != nil || grade.override != nil { worked.insert(lab) }
+        var rows: [Row] = []
+        for member in try grader.classes.members(of: schedule.labClass.id, people: work.people)
+        where member.role == .learner {
+            let person = member.person.id
+            let own = try grader.columnGrades(of: person, from: grades[person] ?? [:], in: schedule, now: now)
+            rows.append(Row(member: member, grades: own.filter { schedule.hasGradedColumn($0.key) }))
+        }
+        self.rows = rows
+        var ids = Set(schedule.chosenLabs.map(schedule.column(of:)))
+        var worked: Set<String> = []
+        for (id, grade) in rows.lazy.flatMap(\.grades) {
+            if !grade.isOnlyFromOtherClasses { ids.insert(id) }
+            if grade.workPoints != nil || grade.override != nil { worked.insert(id) }
         }
         let places = Dictionary(grader.order.enumerated().map { ($1, $0) }) { first, _ in first }
         var columns: [Column] = []
         for id in ids.sorted(by: { (places[$0] ?? .max, $0) < (places[$1] ?? .max, $1) }) {
-            guard case let assignment = schedule.assignments[id] ?? Assignment(), assignment.isGraded else { continue }
+            guard case let assignment = schedule.rules(of: id) ?? Assignment(), assignment.isGraded else { continue }
             columns.append(
                 Column(
-                    id: id, title: grader.lab(id).map { $0.withoutValues($0.title) } ?? id,
-                    maxPoints: try grader.maximum(of: id, in: schedule, now: now), deadline: assignment.due,
+                    id: id, title: grader.title(of: id, in: schedule),
+                    maxPoints: try grader.maximum(ofColumn: id, in: schedule, now: now), deadline: assignment.due,
                     hasWork: worked.contains(id)))
         }
         labs = columns
@@ -83,7 +95,7 @@ package struct ClassGrades: Sendable {
 
 extension LabGrade {
     fileprivate var isOnlyFromOtherClasses: Bool {
-        work == nil && override == nil
+        workPoints == nil && override == nil
             && omissions.allSatisfy { if case .attempt(_, .otherClass) = $0 { true } else { false } }
     }
 }

@@ -107,7 +107,7 @@ private struct GradedChange {
 
     /// Stores what `ClassGrader.maximum` would have stored for these grades.
     private func storeMaximums(of grades: ClassGrades) throws {
-        for lab in grades.labs where grades.schedule.assignments[lab.id]?.maxPoints == nil && lab.maxPoints > 0 {
+        for lab in grades.labs where grades.schedule.rules(of: lab.id)?.maxPoints == nil && lab.maxPoints > 0 {
             guard grader.lab(lab.id) != nil || grades.rows.contains(where: { $0.grades[lab.id]?.work != nil }) else {
                 continue
             }

@@ -2,7 +2,7 @@ package import Classroom
 package import LabEngine
 package import Storage
 
-/// One learner's grade in one assignment, with its breakdown.
+/// One learner's grade in one assignment or exam, with its breakdown.
 package struct LabGrade: Sendable, Hashable {
     package enum Source: Sendable, Hashable {
         case attempt(Int64)
@@ -104,6 +104,10 @@ package struct LabGrade: Sendable, Hashable {
     package internal(set) var quotes: [QuestionID: Quote] = [:]
     /// Whether several attempts have answers in common; see `MemberAttempt.sharedAnswers`.
     var sharesAnswers = false
+    /// The labs of an exam, which has no `work` of its own. An exam of one lab simply has the grade of that lab.
+    package internal(set) var parts: [Part] = []
+    /// The sum of `parts`; nil if nothing counts.
+    var partPoints: Double?
 
     package var ungradedAnswers: Int { answers.count(where: \.awaitsGrade) }
 
@@ -118,7 +122,8 @@ package struct LabGrade: Sendable, Hashable {
 
     /// What the grade would be without an override.
     package var workPoints: Double? {
-        work.map { Points.rounded($0.possible > 0 ? $0.earned * maximum / Double($0.possible) : $0.earned) }
+        partPoints
+            ?? work.map { Points.rounded($0.possible > 0 ? $0.earned * maximum / Double($0.possible) : $0.earned) }
     }
 
     /// Such as "8.5 of 10" or "excused".

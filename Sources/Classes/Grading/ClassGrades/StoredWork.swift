@@ -14,7 +14,7 @@ package struct StoredWork: Sendable {
         var practiceStart: Int64?
     }
 
-    /// Oldest first.
+    /// Each lab's are oldest first.
     package private(set) var attempts: [MemberAttempt]
     let uploads: [Upload]
     var answerGrades: [AnswerGrade.Key: AnswerGrade]
@@ -22,7 +22,8 @@ package struct StoredWork: Sendable {
     /// By person and lab.
     private(set) var parts: [PersonID: [String: Part]] = [:]
     let people: [PersonID]?
-    let lab: String?
+    /// Nil for all.
+    let labs: [String]?
     /// The labs whose `answerGrades` are left out.
     private(set) var unreleasedLabs: Set<String> = []
 
@@ -32,22 +33,39 @@ package struct StoredWork: Sendable {
     package init(of classID: ClassID, in classes: ClassStore, people: [PersonID]? = nil, lab: String? = nil)
         throws(StoreError)
     {
-        (self.people, self.lab) = (people, lab)
+        try self.init(of: classID, in: classes, people: people, labs: lab.map { [$0] })
+    }
+
+    /// The work that the grades of one lab or exam are computed from.
+    package init(of column: String, in schedule: Schedule, _ classes: ClassStore, people: [PersonID]? = nil)
+        throws(StoreError)
+    {
+        try self.init(of: schedule.labClass.id, in: classes, people: people, labs: schedule.labs(in: column))
+    }
+
+    private init(of classID: ClassID, in classes: ClassStore, people: [PersonID]?, labs: [String]?) throws(StoreError) {
+        self.people = people
+        self.labs = labs
+        let filters: [String?] = labs ?? [nil]
         // A draft that is committed between the two queries is then found in the status.
         let drafts: [Int64: [Draft]] = try classes.drafts(in: classID, people: people)
-        attempts = try classes.attempts(in: classID, lab: lab, people: people)
+        attempts = []
+        for lab in filters { attempts += try classes.attempts(in: classID, lab: lab, people: people) }
         for index in attempts.indices where !drafts.isEmpty {
             attempts[index].drafts = drafts[attempts[index].attempt.id] ?? []
         }
         checks = try classes.checks(in: classID, attempts: people == nil ? nil : attempts.map(\.attempt.id))
         uploads = try classes.uploads(in: classID, people: people)
         let mayHaveAnswers = uploads.count + drafts.count + attempts.count { !$0.status.written.isEmpty } > 0
-        answerGrades = mayHaveAnswers ? try classes.answerGrades(in: classID, lab: lab, people: people) : [:]
+        answerGrades = [:]
+        for lab in filters where mayHaveAnswers {
+            answerGrades.merge(try classes.answerGrades(in: classID, lab: lab, people: people)) { first, _ in first }
+        }
         for work in attempts {
             parts[work.person, default: [:]][work.attempt.header.lab, default: Part()].attempts.append(work)
         }
         for upload in uploads {
-            guard let person = upload.person, let id = upload.result?.lab, id == lab ?? id else { continue }
+            guard let person = upload.person, let id = upload.result?.lab, labs?.contains(id) ?? true else { continue }
             parts[person, default: [:]][id, default: Part()].uploads.append(upload)
         }
         for (person, views) in try classes.demoViews(in: classID, people: people) {

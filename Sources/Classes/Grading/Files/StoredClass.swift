@@ -68,13 +68,13 @@ struct StoredClass: WorkSource {
         let (deadlines, lab) = (rules.deadlines, rules.lab)
         let grades: [(person: PersonID, grade: ReportedGrade)] = try reportedGrades(deadlines, lab: lab)
         let byPerson = Dictionary(grouping: grades, by: \.person)
-        let chosen = items.filter { lab == nil || $0.lab == lab }
+        let chosen = items.filter { lab == nil || $0.lab == lab || self.schedule.column(of: $0.lab) == lab }
         let schedule: Schedule = schedule(with: deadlines)
         let grader = grader.includingPacks(of: labClass.id, in: store)
         let results = zip(chosen, grader.grade(chosen, in: store, progress: progress)).map { item, replayed in
             guard let person = item.person, let name = names[person] else { return replayed }
             var result = replayed.attributed(to: name)
-            result.grade = byPerson[person]?.first { $0.grade.lab == item.lab }?.grade
+            result.grade = byPerson[person]?.first { $0.grade.lab == schedule.column(of: item.lab) }?.grade
             if case .attempt(let stored, _) = item {
                 result = context.completing(result, of: stored.attempt)
                 result.file = location.description
@@ -97,16 +97,17 @@ struct StoredClass: WorkSource {
     /// `--due` replaces the class's due date, and extensions still apply.
     private func schedule(with deadlines: Deadlines) -> Schedule {
         var changed: Schedule = schedule
-        for lab in Set(items.map(\.lab)).union(schedule.chosenLabs) {
-            guard var assignment = schedule.assignment(of: lab) else { continue }
+        for lab in Set(items.map(\.lab)).union(schedule.chosenLabs).union(schedule.exams.keys) {
+            let column = schedule.column(of: lab)
             if let due = deadlines.due(of: lab) {
-                assignment.moveDue(to: due, in: ClassDate(timeZone: labClass.timeZone), now: .max)
-                assignment.followsPlatform = false
-                changed.assignments[lab] = assignment
+                changed.changeRules(of: column) { rules in
+                    rules.moveDue(to: due, in: ClassDate(timeZone: labClass.timeZone), now: .max)
+                    rules.followsPlatform = false
+                }
             }
             for (person, name) in names {
                 guard let date = deadlines.latestExtension(of: lab, for: name) else { continue }
-                changed.extensions[person, default: [:]][lab] = max(date, schedule.extensions[person]?[lab] ?? date)
+                changed.extend(column, to: date, for: person)
             }
         }
         changed.keepPlatformExtensions(of: schedule)
@@ -122,7 +123,7 @@ struct StoredClass: WorkSource {
     func reportedGrades(_ deadlines: Deadlines, lab: String?) throws -> [(person: PersonID, grade: ReportedGrade)] {
         try grades(deadlines).rows.flatMap { row in
             let person: Person = row.member.person
-            return row.grades.filter { $0.key == lab ?? $0.key }.sorted { $0.key < $1.key }
+            return row.grades.filter { $0.key == lab.map(schedule.column(of:)) ?? $0.key }.sorted { $0.key < $1.key }
                 .compactMap { ReportedGrade($1, learner: person.name, lab: $0) }.map { (person: person.id, grade: $0) }
         }
     }
@@ -130,7 +131,7 @@ struct StoredClass: WorkSource {
     func export(_ batch: VerifiedBatch, roster: Roster?, options: GradebookOptions) throws -> GradebookExport {
         let grades = try grades(batch.rules.deadlines)
         var gradebook = try gradebook(of: grades, for: roster)
-        if let lab = batch.rules.lab { gradebook.labs.removeAll { $0.id != lab } }
+        if let lab = batch.rules.lab { gradebook.labs.removeAll { $0.id != schedule.column(of: lab) } }
         let replaced = roster == nil ? nil : rosterFile
         let roster = options.isSpreadsheet ? nil : try roster ?? rosterFile.map(Roster.init)
         var options = options
@@ -142,8 +143,8 @@ struct StoredClass: WorkSource {
         let doubtful = Dictionary(grouping: batch.results.filter { $0.isInClass && $0.doubt != nil }, by: \.learner)
         for (index, row) in gradebook.rows.enumerated() {
             for result in doubtful[row.name] ?? [] {
-                gradebook.rows[index].scores[result.lab] = nil
-                gradebook.rows[index].missed.remove(result.lab)
+                gradebook.rows[index].scores[schedule.column(of: result.lab)] = nil
+                gradebook.rows[index].missed.remove(schedule.column(of: result.lab))
             }
         }
         let keys = try options.rosterKeys(in: roster)
@@ -180,8 +181,10 @@ struct StoredClass: WorkSource {
     private static func remarks(on grades: ClassGrades, _ batch: VerifiedBatch) -> [String] {
         func names(where matches: (LabGrade) -> Bool) -> [String] {
             grades.rows.flatMap { row in
-                row.grades.filter { $0.key == batch.rules.lab ?? $0.key && matches($0.value) }
-                    .keys.sorted().map { "\(row.member.person.name) (\($0))" }
+                row.grades.filter {
+                    $0.key == batch.rules.lab.map(grades.schedule.column(of:)) ?? $0.key && matches($0.value)
+                }
+                .keys.sorted().map { "\(row.member.person.name) (\($0))" }
             }
         }
         let modified: [String] = names { $0.hasModifiedCopy }

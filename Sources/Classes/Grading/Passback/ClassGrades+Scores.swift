@@ -23,7 +23,10 @@ extension ClassGrades {
         let cutoffs = rows.flatMap { row in
             labs.map { row.grades[$0.id]?.cutoffs ?? schedule.cutoffs(of: $0.id, for: row.member.person.id) }
         }
-        return cutoffs.flatMap { [$0.due, $0.closes] }.compactMap(\.self).filter { $0 >= now }.min().map { $0 + 1 }
+        let clocks = schedule.exams.values.flatMap { schedule.sittings(of: $0).values.map(\.cutoffs) }
+        return (cutoffs + clocks).flatMap { [$0.due, $0.closes] }.compactMap(\.self).filter { $0 >= now }.min().map {
+            $0 + 1
+        }
     }
 }
 
@@ -38,7 +41,8 @@ extension LabGrade {
         guard points > 0 || override != nil || now > cutoffs.due ?? .max else { return nil }
         // With a due date, the points already reflect late work and extensions. A later time would make Canvas deduct
         // its own penalty too.
-        let onTime = cutoffs.due.map { min(work?.reached ?? now, platformDue ?? $0) }
-        return GradeToSend(points: points, maxPoints: maximum, reached: onTime ?? work?.reached)
+        let reached = labGrades.compactMap(\.work?.reached).max()
+        let onTime = cutoffs.due.map { min(reached ?? now, platformDue ?? $0) }
+        return GradeToSend(points: points, maxPoints: maximum, reached: onTime ?? reached)
     }
 }

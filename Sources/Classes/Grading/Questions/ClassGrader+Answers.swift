@@ -26,8 +26,9 @@ extension ClassGrader {
 
     package func quotingAnswers(in grade: LabGrade) throws -> LabGrade {
         let graded = grade.work?.written.compactMap(\.answer).filter { $0.grade != nil } ?? []
-        guard let id = graded.first?.key.lab, let lab = lab(id) else { return grade }
         var quoted = grade
+        for (index, part) in grade.parts.enumerated() { quoted.parts[index].grade = try part.grade.map(quotingAnswers) }
+        guard let id = graded.first?.key.lab, let lab = lab(id) else { return quoted }
         for (question, answer) in try questions(of: graded, in: lab) {
             quoted.quotes[answer.key.question] = .init(ask: question.ask(of: answer), text: try text(of: answer))
         }

@@ -41,14 +41,16 @@ package struct LabRegrade {
     package init(to edition: LabEdition, in labClass: LabClass, grader: ClassGrader, now: Int64) throws {
         (self.grader, self.edition, logic, self.now) = (grader, edition, edition.logic, now)
         schedule = try grader.classes.schedule(of: labClass)
-        let work = try StoredWork(of: labClass.id, in: grader.classes, lab: edition.lab.id)
+        let column = schedule.column(of: edition.lab.id)
+        let work = try StoredWork(of: column, in: schedule, grader.classes)
         uploadCount = work.uploads.count { $0.result?.lab == edition.lab.id && $0.result?.isRefused == false }
         grader.rules.addEdition(edition.lab, logic: logic)
         let before = try ClassGrades(work, in: schedule, by: grader, now: now)
         var after: StoredWork = work
         let regraded: [MemberAttempt] = try sort(
-            work.attempts.filter { $0.isGradedWork && $0.isInClass }, before, answerGrades: &after.answerGrades)
-        gains = try classes.gradeChanges(of: lab, reason: reason, in: classID)
+            work.attempts.filter { $0.isGradedWork && $0.isInClass && $0.attempt.header.lab == edition.lab.id }, before,
+            answerGrades: &after.answerGrades)
+        gains = try classes.gradeChanges(of: column, reason: reason, in: classID)
         guard !regraded.isEmpty else { return }
         let byPerson: [PersonID: [MemberAttempt]] = Dictionary(grouping: regraded, by: \.person)
         movingLearners = before.rows.map(\.member.person.id).compactMap { id in
@@ -64,7 +66,9 @@ package struct LabRegrade {
     ) throws -> [MemberAttempt] {
         let current: [RegradeEntry] = try classes.regradeEntries(of: lab, in: classID).filter { $0.logic == logic }
         let entries = Dictionary(uniqueKeysWithValues: current.map { ($0.attempt, $0) })
-        let byPerson = Dictionary(uniqueKeysWithValues: grades.rows.map { ($0.member.person.id, $0.grades[lab]) })
+        let column = schedule.column(of: lab)
+        let byPerson = Dictionary(
+            uniqueKeysWithValues: grades.rows.map { ($0.member.person.id, $0.grades[column]?.grade(ofLab: lab)) })
         let shared: Set<Int64> = try classes.sharedAttempts(in: classID)
         var regraded: [MemberAttempt] = []
         for old in attempts {

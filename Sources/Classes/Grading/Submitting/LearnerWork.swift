@@ -48,7 +48,7 @@ package struct LearnerWork {
     }
 
     package func offersSolutions(of lab: String) throws -> Bool {
-        try ClassStore(store).access(of: owner, to: lab).offersSolutions(now: WallTime.now())
+        try ClassStore(store).access(of: owner, to: lab, in: library).offersSolutions(now: WallTime.now())
     }
 
     private static func owns(_ unnamed: UnnamedWork, _ learner: String, _ store: DataStore) throws -> Bool {

@@ -57,16 +57,15 @@ extension DataStore {
 
     /// Adds a new attempt to its assignment.
     ///
-    /// - Throws: `StoreError.rejected` if the learner has used up their attempts, or lacks the start code.
+    /// - Throws: `StoreError.rejected` if the learner has used up their attempts, or has not started the exam.
     static func add(_ attempt: SavedAttempt, to scope: AttemptScope?, _ db: Database) throws {
         guard let scope, scope.classID != nil else {
             try adoptAttempts(where: "attempt.id = ?", attempt.id, db)
             // An ended class may have released the solutions, so a later class must not adopt this work automatically.
             return try link(as: .other, where: "attempt.id = ? AND ended IS NOT NULL", attempt.id, db)
         }
-        if try lacksStartCode(attempt.owner, lab: attempt.header.lab, in: scope, db) {
-            throw StoreError.rejected(
-                "This exam needs a start code. Open it in a browser or an interactive terminal, and enter the code.")
+        if scope.origin == .exam, try !hasStartedExam(of: attempt, in: scope, db) {
+            throw StoreError.rejected("You have not started this exam yet.")
         }
         if let limit = scope.limit,
             limit.usage(by: try summaries(of: attempt.owner, lab: attempt.header.lab, in: scope, db)).isUsedUp
@@ -76,6 +75,15 @@ extension DataStore {
         try db.execute(
             sql: "INSERT INTO class_attempt (class, attempt, origin) SELECT id, ?, ? FROM class WHERE id = ?",
             arguments: [attempt.id, scope.origin.rawValue, scope.classID])
+    }
+
+    private static func hasStartedExam(of attempt: SavedAttempt, in scope: AttemptScope, _ db: Database) throws -> Bool
+    {
+        let query = """
+            SELECT 1 FROM assignment JOIN exam_start USING (class, exam) JOIN learner USING (person)
+            WHERE class = ? AND lab = ? AND learner.id = ?
+            """
+        return try Int.fetchOne(db, sql: query, arguments: [scope.classID, attempt.header.lab, attempt.owner]) != nil
     }
 
     /// An SQL condition on the table `attempt`.

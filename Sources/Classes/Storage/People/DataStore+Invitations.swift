@@ -16,7 +16,7 @@ extension DataStore {
         }
     }
 
-    /// Nil if the invitation has been used, or its sender is no longer an administrator or the person's instructor.
+    /// Nil if the invitation has been used, or its sender is no longer an administrator or on the person's staff.
     package func person(withInvitation token: String) throws(StoreError) -> Person? {
         let query = """
             SELECT learner.* FROM link JOIN learner USING (person)
@@ -25,7 +25,8 @@ extension DataStore {
                 OR inviter IN (SELECT person FROM learner WHERE administrator)
                 OR inviter IN (
                     SELECT staff.person FROM member AS staff JOIN member AS invited USING (class)
-                    WHERE staff.role = 'instructor' AND invited.person = link.person))
+                    WHERE invited.person = link.person
+                        AND (staff.role = 'instructor' OR staff.role = 'assistant' AND invited.role = 'learner')))
             """
         return try read { db in try Row.fetchOne(db, sql: query, arguments: [Token.hash(token)]).map(Person.init) }
     }

@@ -76,6 +76,9 @@ extension DataStore {
                 UPDATE extension SET due = other.due FROM extension AS other
                 WHERE extension.person = :target AND other.person = :source
                     AND other.class = extension.class AND other.lab = extension.lab AND other.due > extension.due;
+                UPDATE exam_start SET started = other.started FROM exam_start AS other
+                WHERE exam_start.person = :target AND other.person = :source AND other.class = exam_start.class
+                    AND other.exam = exam_start.exam AND other.started < exam_start.started;
                 UPDATE member SET roster_key = COALESCE(NULLIF(member.roster_key, '?'), other.roster_key, member.roster_key)
                 FROM member AS other
                 WHERE member.person = :target AND other.person = :source AND other.class = member.class

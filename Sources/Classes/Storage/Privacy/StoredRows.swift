@@ -29,7 +29,7 @@ package struct StoredRows: Sendable, Hashable, Encodable {
 
     /// Columns that are not exported: they are secrets of the server, and say nothing about a person.
     private static let secrets: Set<String> = [
-        "link.hash", "session.hash", "session.link_key", "class.secret", "assignment.start_code", "member.entered_code",
+        "link.hash", "session.hash", "session.link_key", "class.secret", "exam.start_code",
     ]
     /// Columns that are not exported because they are internal to the server.
     private static let internals: Set<String> = ["class.schedule_revision", "scratch.token", "scratch.line_bytes"]

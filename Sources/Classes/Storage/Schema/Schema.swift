@@ -34,7 +34,7 @@ enum Schema {
         Migration(
             name: "one set of rules",
             sql: [verifications, legacyEditions, temporaryLinks, movedClosings].joined(separator: "\n")),
-        Migration(name: "assigned labs", sql: assignedLabs, backfill: keepAccessToLabs),
+        Migration(name: "assigned labs and exams", sql: assignedLabs + "\n" + exams, backfill: keepAccessToLabs),
     ]
 }
 

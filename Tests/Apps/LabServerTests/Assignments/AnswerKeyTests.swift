@@ -97,19 +97,19 @@ struct AnswerKeyTests {
     }
 
     @Test(arguments: [
-        (Assignment.Preset.practice, ["answer", "blank", "explanation", "hint", "model", "option", "solution"]),
+        (AssignedLab.Kind.practice, ["answer", "blank", "explanation", "hint", "model", "option", "solution"]),
         (.homework, ["blank", "hint"]),
         (.exam, []),
     ])
-    func eachPreset(preset: Assignment.Preset, allowed: [String]) async throws {
+    func eachPreset(preset: AssignedLab.Kind, allowed: [String]) async throws {
         let lab = try AssignedLab(adding: Self.questions)
         try lab.assign(preset)
         let found = try await revealed(in: lab, classes: [lab.managed.classID])
         #expect(found == allowed)
     }
 
-    @Test(arguments: [(Assignment.Preset.homework, ["blank", "hint"]), (.exam, [])])
-    func anotherClassOffersNothingMore(preset: Assignment.Preset, allowed: [String]) async throws {
+    @Test(arguments: [(AssignedLab.Kind.homework, ["blank", "hint"]), (.exam, [])])
+    func anotherClassOffersNothingMore(preset: AssignedLab.Kind, allowed: [String]) async throws {
         let lab = try AssignedLab(adding: Self.questions)
         try lab.assign(preset)
         #expect(try await revealed(in: lab, classes: [lab.joinSecondClass()]) == allowed)

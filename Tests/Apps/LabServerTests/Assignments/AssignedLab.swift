@@ -14,6 +14,10 @@ import Testing
 
 /// A class with one learner, and a lab whose hints, solutions and answers all contain "secret".
 final class AssignedLab {
+    enum Kind {
+        case practice, homework, exam
+    }
+
     static let id = "sample/vault"
     static let path = "/labs/\(id)"
     static let text = """
@@ -59,15 +63,23 @@ final class AssignedLab {
     var rulesPath: String { managed.path("labs/\(Self.id)") }
     var gradePath: String { managed.path("people/\(learner.id)/grades/\(Self.id)") }
 
-    /// By default it opened an hour ago, and is due in a week.
-    func assign(
-        _ preset: Assignment.Preset, in classID: ClassID? = nil, _ change: (inout Assignment) -> Void = { _ in }
-    ) throws {
-        var rules = Assignment(due: WallTime.now() + 7 * 86_400)
+    /// The learner's page, if the lab is an exam.
+    var examPath: String { "/exams/\(managed.classID)/1" }
+
+    /// By default it opened an hour ago, and is due in a week. An exam has the id of the lab, and takes ten minutes.
+    func assign(_ kind: Kind, in classID: ClassID? = nil, _ change: (inout Assignment) -> Void = { _ in }) throws {
+        let lab = try managed.site.labs.edition(of: Self.id).lab
+        let exam = kind == .exam ? Exam(id: Self.id, number: 1) : nil
+        let preset: Assignment.Preset = kind == .practice ? .practice : .homework
+        var rules = exam?.rules(for: lab, courses: []) ?? Assignment().applying(preset, to: lab, courses: [])
         rules.opens = WallTime.now() - 3_600
-        rules = rules.applying(preset, to: try managed.site.labs.edition(of: Self.id).lab, courses: [])
+        rules.due = WallTime.now() + 7 * 86_400
+        rules.minutes = exam.map { _ in 10 }
         change(&rules)
-        try managed.classes.changeSchedule(of: classID ?? managed.classID) { $0.assignments[Self.id] = rules }
+        try managed.classes.changeSchedule(of: classID ?? managed.classID) {
+            $0.assignments[Self.id] = rules
+            $0.exams[Self.id] = exam
+        }
     }
 
     /// Leaves the class without assignments, and the lab open to the learner.
@@ -107,6 +119,11 @@ final class AssignedLab {
     /// Sends a form of the page as it is now.
     @discardableResult
     func send(_ fields: [String: String], _ query: String = "") async throws -> Site.Answer {
+        if fields["do"] == "start", try rules?.isExam ?? false {
+            let answer = try await managed.post(examPath, [:], as: learner)
+            _ = try await get(query)
+            return answer
+        }
         let version = try await get(query).version
         return try await managed.site.post(
             Self.path + query, fields.merging(["n": version]) { $1 }, headers: learner.headers,
@@ -126,10 +143,13 @@ final class AssignedLab {
         return try managed.site.labs.grader(of: labClass).grades(of: labClass).rows.first?.grades[Self.id]?.text
     }
 
-    /// Makes the learner's attempts this much older.
+    /// Makes the learner's attempts and the start of their exam this much older.
     func age(by seconds: Int64) throws {
         try managed.site.host.store.write {
-            try $0.execute(sql: "UPDATE attempt SET began = began - ?", arguments: [seconds])
+            try $0.execute(
+                sql: "UPDATE attempt SET began = began - ?1; UPDATE exam_start SET started = started - ?1",
+                arguments: [seconds])
+            try DataStore.markSchedulesChanged($0)
         }
     }
 }

@@ -19,17 +19,19 @@ struct AssignmentTests {
 
     @Test func anExamCannotBeOpenedBeforeItsTime() async throws {
         try lab.assign(.exam) { $0.opens = WallTime.now() + 3_600 }
-        let page = try await lab.get()
-        #expect(page.status == 403 && page.body.contains("This lab opens on") && !page.body.contains("Which one?"))
+        #expect(try await lab.get().headers[.location] == lab.examPath)
+        let page = try await site.get(lab.examPath, as: lab.learner).body
+        #expect(page.contains("Opens "))
+        #expect(!page.contains(">Start<"))
         #expect(try await lab.send(["do": "start"]).status == 403)
         #expect(try site.site.host.store.summaries().isEmpty)
     }
 
     @Test func onlyTheStartButtonStartsTheClock() async throws {
         try lab.assign(.exam)
-        #expect(try await lab.get().body.contains("You will have 10 minutes."))
+        #expect(try await site.get(lab.examPath, as: lab.learner).body.contains("You will have 10 minutes."))
         for part in ["/finish", "/scene.svg", "/film", "/complete"] { _ = try await lab.get(part) }
-        #expect(try await lab.send(["do": "check"]).status == 409)
+        #expect(try await lab.send(["do": "check"]).status == 404)
         #expect(try site.site.host.store.summaries().isEmpty)
         try await lab.send(["do": "start"])
         #expect(try await lab.get().body.contains("id=\"countdown\""))
@@ -58,8 +60,9 @@ struct AssignmentTests {
         let again = try await lab.send(["do": "again"])
         #expect(again.status == 409 && again.body.contains("allows 1 attempt"))
         #expect(try await lab.get("/submission").status == 403)
-        #expect(try await site.get("/courses/vaults/submissions", as: lab.learner).status == 403)
         #expect(try lab.grade() == "0 of 8")
+        try lab.age(by: 601 * 60)
+        #expect(try await site.get("/courses/vaults/submissions", as: lab.learner).status == 403)
     }
 
     @Test func courseModesApplyWithoutTheCourseInTheURL() async throws {

@@ -8,8 +8,6 @@ import Testing
 
 @Suite("The rules of several labs at once")
 struct BulkRulesTests {
-    private static let window = ["preset": "exam", "opens": "2090-10-02T09:00", "due": "2090-10-02T11:00"]
-
     private let site: ManagedSite
 
     init() throws { site = try ManagedSite() }
@@ -64,40 +62,24 @@ struct BulkRulesTests {
         #expect(try site.schedule.assignments["sample/two"]?.maxPoints == 2.5)
     }
 
-    @Test("One window gets one start code", arguments: [("", 1), ("7", 2)])
-    func exam(interval: String, codes: Int) async throws {
-        let fields = Self.window.merging(["start-code": "on", "interval": interval]) { $1 }
-        #expect(try await preview(["shop", "two"], fields).body.contains("The lab outside the exam"))
-        try await save(["shop", "two"], fields)
-        let before = try site.schedule.assignments.compactMapValues(\.startCode)
-        #expect(before.count == 2)
-        #expect(Set(before.values).count == codes)
-        try await save(["shop", "two"], fields)
-        #expect(try site.schedule.assignments.compactMapValues(\.startCode) == before)
-    }
-
-    @Test func gradedWorkIsPreviewedAndNeverBecomesAnExam() async throws {
+    @Test func gradedWorkIsPreviewed() async throws {
+        try await save(["shop"], [:])
         try await site.site.finish("shop", headers: site.add("Learner 07").headers)
         #expect(try await preview(["shop"], ["due": "2020-01-01T00:00"]).body.contains("Lowered: 1."))
-        let refusal = try await preview(["shop", "two"], Self.window.merging(["confirmed": "1"]) { $1 })
-        #expect(refusal.status == 409)
-        #expect(refusal.notice?.prefix(40) == "Learners have graded work in “The Shop”,")
         #expect(try site.schedule.deadlines.isEmpty)
-        try await save(["shop"], ["preset": "practice"])
-        try await save(["shop", "two"], Self.window)
     }
 
     @Test(
         "Bad input saves nothing",
         arguments: [
-            (["preset": "exam"], "needs an opening date"), (["interval": "7"], "needs a first date"),
+            (["interval": "7"], "needs a first date"),
             (["due": "2090-10-02T11:00", "interval": "0"], "from 1 to 365"), (["due": "soon"], "not a valid date"),
             (["due": "2099-12-30T11:00", "interval": "7"], "from 2000 to 2099"),
             (["due": "2090-10-02T11:00", "move": "7"], "Either move"), (["move": "366"], "from -365 to 365"),
             (["max-points": "ten"], "must be a number"), (["max-points": "0"], "a positive number"),
             (["due": "2090-10-02T11:00", "opens": "2090-10-03T11:00"], "after the opening date"),
             (["late-percent": "50"], "Set a closing date"), (["late-days": "2"], "needs a due date"),
-            (["start-code": "on"], "requires exam conditions"), (["position-sample/two": "-1"], "from 1 to 200"),
+            (["position-sample/two": "-1"], "from 1 to 200"),
             (["lab": "sample/none"], "no such lab"),
         ])
     func badInput(fields: [String: String], reason: String) async throws {

@@ -65,7 +65,7 @@ struct DraftTests {
     }
 
     /// The drafts were saved ten minutes ago, and the assignment was due five minutes ago.
-    private func passDeadline(_ preset: Assignment.Preset = .homework, _ change: (inout Assignment) -> Void = { _ in })
+    private func passDeadline(_ preset: AssignedLab.Kind = .homework, _ change: (inout Assignment) -> Void = { _ in })
         throws
     {
         try store.write { try $0.execute(sql: "UPDATE draft SET clock = clock - 600") }

@@ -25,7 +25,7 @@ struct MovedDatesTests {
         "\(Date(timeIntervalSince1970: 3_786_912_000 + Double(day) * 86_400).ISO8601Format().prefix(10))T\(time)"
     }
 
-    private func assign(_ preset: Assignment.Preset = .homework, opens: String, due: String, closes: String?) throws {
+    private func assign(_ preset: AssignedLab.Kind = .homework, opens: String, due: String, closes: String?) throws {
         let times = try [opens, due, closes].map { try $0.map(dates.seconds(fieldValue:)) }
         try lab.assign(preset) {
             $0.opens = times[0]
@@ -109,8 +109,10 @@ struct MovedDatesTests {
 
     @Test func anExamMovesAsAWholeAndOpenHomeworkStaysOpen() async throws {
         try assign(.exam, opens: "2020-05-04T09:00", due: "2020-05-04T11:00", closes: nil)
-        try await move(to: "2090-05-11T11:00", days: 0, by: .list)
-        #expect(try shownDates() == ["2090-05-11T09:00", "2090-05-11T11:00", "2090-05-11T11:00"])
+        let site = lab.managed
+        try await site.site.confirm(
+            site.post(site.path("rules"), ["exam": AssignedLab.id, "move": "7"]), headers: site.instructor.headers)
+        #expect(try shownDates() == ["2020-05-11T09:00", "2020-05-11T11:00", "2020-05-11T11:00"])
 
         try assign(opens: "2020-05-04T09:00", due: "2090-05-05T18:00", closes: "2090-05-07T18:00")
         try await move(to: "2090-05-12T20:00", days: 0, by: .list)

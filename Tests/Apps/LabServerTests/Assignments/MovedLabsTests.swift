@@ -25,7 +25,8 @@ struct MovedLabsTests {
     private func playInTerminal(in folder: String) throws {
         try site.folder.write(AssignedLab.text.replacing("== 1", with: "== 0"), to: "\(folder)/\(AssignedLab.id).md")
         let texts: LogicTexts = try library(folder).texts(of: AssignedLab.id)
-        let access: LabAccess = try lab.managed.classes.access(of: lab.learner.person.learner, to: AssignedLab.id)
+        let access: LabAccess = try lab.managed.classes.access(
+            of: lab.learner.person.learner, to: AssignedLab.id, in: lab.managed.site.labs.library)
         let identity = SessionIdentity(
             lab: AssignedLab.id, learner: lab.learner.person.learner, salt: access.enrolment?.salt)
         var session = try Session(PlayableLab.edition(texts).lab, identity: identity)

@@ -25,8 +25,7 @@ struct RulesPageTests {
         (["due": "2030-01-01T00:00", "late-percent": "50"], "closes", "Set a closing date"),
         (["late-percent": "101"], "late-percent", "0 to 100"),
         (["late-percent": "half"], "late-percent", "whole number"),
-        (["exam": "on", "due": "2030-01-01T00:00"], "opens", "needs an opening date"),
-        (["minutes": "30"], "minutes", "exam conditions"), (["attempts": "0"], "attempts", "1 to 100"),
+        (["attempts": "0"], "attempts", "1 to 100"),
         (["max-points": "-1"], "max-points", "positive"), (["mode": "demo"], "mode", "at least one mode"),
     ])
     func aMistakeIsRefusedAtItsField(fields: [String: String], field: String, cause: String) async throws {
@@ -39,8 +38,8 @@ struct RulesPageTests {
 
     @Test func aPresetOnlyFillsInTheForm() async throws {
         let before = try site.schedule.assignments
-        let page = try await save(["preset": "exam", "due": "2030-01-01T00:00"])
-        for text in ["name=\"attempts\" value=\"1\"", "value=\"2030-01-01T00:00\"", "Not saved yet"] {
+        let page = try await save(["preset": "practice", "due": "2030-01-01T00:00"])
+        for text in ["not graded", "value=\"2030-01-01T00:00\"", "Not saved yet"] {
             #expect(page.body.contains(text))
         }
         #expect(try site.schedule.assignments == before)

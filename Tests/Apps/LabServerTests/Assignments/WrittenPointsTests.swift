@@ -75,8 +75,6 @@ struct WrittenPointsTests {
 
     @Test func theRulesFormSetsTheRuleAndKeepsItWithoutTheField() async throws {
         try lab.assign(.homework)
-        let preset = try await site.post(lab.rulesPath, ["preset": "exam"])
-        #expect(preset.body.contains("value=\"withheld\" selected>Withheld until you release them"))
         try await lab.saveRules(["written-points": "withheld"])
         try await site.post(lab.rulesPath, ["do": "save", "graded": "on", "mode": "lab"])
         #expect(try lab.rules?.withholdsWrittenPoints == true && lab.rules?.hasHints == false)

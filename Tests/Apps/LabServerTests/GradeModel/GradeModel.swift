@@ -60,6 +60,9 @@ struct GradeModel {
         var members: Set<Int> = []
         var ended: Int64?
         var extensions: [Int: Int64] = [:]
+        /// By person, when their clock started, and when their retake closes.
+        var starts: [Int: Int64] = [:]
+        var windows: [Int: Int64] = [:]
         var allowances: [Int: (days: Int64, percent: Int64)] = [:]
         /// As shares of the maximum. A negative one excuses the learner.
         var overrides: [Int: Double] = [:]
@@ -99,13 +102,32 @@ struct GradeModel {
     /// The attempts of the sitting keep counting, with what they had when their time was up.
     mutating func grantRetake(to person: Int, in term: Int, due: Int64) {
         let end = ownCutoffs(of: person, in: term)
-        for (position, index) in ownAttempts(of: person, in: term).enumerated() {
-            (attempts[index].isExam, attempts[index].cutoff) = (false, end)
-            if position < terms[term].rules.attempts ?? .max, attempts[index].hasWork {
-                attempts[index].acceptedIn.insert(term)
-            }
+        for index in ownAttempts(of: person, in: term).prefix(terms[term].rules.attempts ?? .max)
+        where attempts[index].hasWork {
+            attempts[index].acceptedIn.insert(term)
         }
-        if due > cutoffs(of: person, in: term).due { terms[term].extensions[person] = due }
+        for index in attempts.indices
+        where attempts[index].person == person && attempts[index].term == term && attempts[index].isExam {
+            attempts[index].isExam = false
+            attempts[index].cutoff = end
+            if !attempts[index].hasWork { attempts[index].acceptedIn.remove(term) }
+        }
+        terms[term].starts[person] = nil
+        terms[term].windows[person] = due
+    }
+
+    /// A new exam starts afresh.
+    mutating func setRules(_ rules: Rules, of term: Int) {
+        if rules.isExam, !terms[term].rules.isExam {
+            for index in attempts.indices where attempts[index].term == term { attempts[index].isExam = false }
+            for index in attempts.indices {
+                attempts[index].acceptedIn.remove(term)
+                if attempts[index].term == term { attempts[index].cutoff = nil }
+            }
+            terms[term].starts = [:]
+            terms[term].windows = [:]
+        }
+        terms[term].rules = rules
     }
 
     /// The attempts that use up the limit.
@@ -121,21 +143,24 @@ struct GradeModel {
     func cutoffs(of person: Int, in number: Int) -> (due: Int64, closes: Int64) {
         let (term, rules) = (terms[number], terms[number].rules)
         let (days, percent) = term.allowances[person] ?? (0, 0)
+        guard let usual = rules.due else { return (.max, .max) }
+        guard rules.isExam else {
+            let due = max(usual + days * 86_400, term.extensions[person] ?? 0)
+            return (due, due + (rules.closes ?? usual) - usual)
+        }
         let extra: Int64 = (rules.minutes ?? 0) * 60 * percent / 100
-        let due: Int64 = rules.due.map { max($0 + days * 86_400, term.extensions[person] ?? 0) + extra } ?? .max
-        if rules.isExam, rules.latePercent == 0 { return (due, due) }
-        guard let closes = rules.closes, let usual = rules.due else { return (due, due) }
-        return (due, rules.isExam ? max(due, closes + days * 86_400 + extra) : due + closes - usual)
+        if let own = term.windows[person] { return (own + extra, own + extra) }
+        return (usual + extra, (rules.latePercent == 0 ? usual : rules.closes ?? usual) + extra)
     }
 
     /// The dates of a person's own attempts, which share one time limit.
     func ownCutoffs(of person: Int, in term: Int) -> (due: Int64, closes: Int64) {
         let (due, closes) = cutoffs(of: person, in: term)
-        guard let minutes = terms[term].rules.minutes, let first = ownAttempts(of: person, in: term).first else {
+        guard let minutes = terms[term].rules.minutes, let start = terms[term].starts[person] else {
             return (due, closes)
         }
         let percent: Int64 = 100 + (terms[term].allowances[person]?.percent ?? 0)
-        let timeIsUp: Int64 = attempts[first].began + minutes * 60 * percent / 100
+        let timeIsUp: Int64 = start + minutes * 60 * percent / 100
         return (min(due, timeIsUp), min(closes, timeIsUp))
     }
 
@@ -184,12 +209,12 @@ struct GradeModel {
             let earned: Double = Double(onTime) + Double(late * rules.latePercent) / 100 + written
             shares.append(earned * maximum(in: number) / Double(attempt.edition.maximum(in: attempt.mode)))
         }
-        let hasSatExam = rules.isExam && !ownAttempts(of: person, in: number).isEmpty
+        let hasSatExam = rules.isExam && term.starts[person] != nil
         if hasSatExam, ownCutoffs(of: person, in: number).closes < min(now, term.ended ?? now) { shares.append(0) }
         return shares.max().map { ($0 * 100).rounded() / 100 }
     }
 
-    /// The target keeps its own exceptions, and the later extension.
+    /// The target keeps its own exceptions, the later extension and the earlier start.
     mutating func merge(_ source: Int, into target: Int) {
         for index in attempts.indices where attempts[index].person == source { attempts[index].person = target }
         for index in uploads.indices where uploads[index].work.person == source { uploads[index].work.person = target }
@@ -197,6 +222,8 @@ struct GradeModel {
             var term = terms[number]
             if term.members.remove(source) != nil { term.members.insert(target) }
             term.extensions[target] = [term.extensions[target], term.extensions[source]].compactMap(\.self).max()
+            term.starts[target] = [term.starts[target], term.starts[source]].compactMap(\.self).min()
+            term.windows[target] = term.windows[target] ?? term.windows[source]
             term.allowances[target] = term.allowances[target] ?? term.allowances[source]
             term.overrides[target] = term.overrides[target] ?? term.overrides[source]
             term.marks[target] = (term.marks[target] ?? [:]).merging(term.marks[source] ?? [:]) { own, _ in own }

@@ -14,8 +14,15 @@ extension RandomTerm {
         let (store, rules, learner) = (
             site.host.store, model.terms[term].rules, try #require(people[person]).person.learner
         )
+        let id = try #require(people[person]).person.id
+        let schedule = try site.classStore.schedule(of: classes[term])
+        if let exam = schedule.exams[Self.lab] {
+            _ = try site.classStore.start(ExamSitting(exam, of: id, in: schedule), code: "", by: id, clock: clock)
+            model.terms[term].starts[person] = model.terms[term].starts[person] ?? clock
+        }
         let own = try #require(
-            site.classStore.access(of: learner, to: Self.lab, className: classes[term].name).enrolment)
+            site.classStore.access(of: learner, to: Self.lab, in: site.labs.library, className: classes[term].name)
+                .enrolment)
         let mode = try #require(Mode(rawValue: pick(rules.modes)))
         let requested = SessionIdentity(lab: Self.lab, learner: learner, salt: own.salt)
         let texts = try site.labs.library.texts(of: Self.lab)
@@ -92,7 +99,7 @@ extension RandomTerm {
         }
         let learner: String = try #require(people[attempt.person]).person.learner
         let access: LabAccess = try site.classStore.access(
-            of: learner, to: Self.lab, className: classes[attempt.term].name)
+            of: learner, to: Self.lab, in: site.labs.library, className: classes[attempt.term].name)
         let edited: String? = attempt.answers.last { $0.question == task }?.text
         let draft = DraftSave(
             answer.text, for: question, in: sessions[index].saved,

@@ -3,6 +3,7 @@ import Grading
 import HTTPTypes
 import HummingbirdCore
 import LabEngine
+import LabFormat
 import LabHosting
 import NIOCore
 import SimKernel
@@ -97,7 +98,7 @@ final class RandomTerm {
         case .moveFolder: try moveFolder()
         case .regrade(let confirms): try await regrade(term, confirms: confirms)
         case .extend:
-            guard let due = model.terms[term].rules.due else { break }
+            guard let due = model.terms[term].rules.due, !model.terms[term].rules.isExam else { break }
             let later = due + pick([60, 600, 86_400])
             try await post("extensions", in: term, [("do", "extend"), ("person", "\(id)"), ("due", field(later))])
             model.terms[term].extensions[person] = later
@@ -143,25 +144,37 @@ final class RandomTerm {
         try site.classStore.setEnded(time, of: classes[term].id)
     }
 
+    /// No form gives an exam late credit or several attempts, which one from an earlier release can have.
     private func save(_ rules: GradeModel.Rules, maximum: Double?, of term: Int) async throws {
+        model.setRules(rules, of: term)
+        model.terms[term].rules.maximum = maximum ?? Double(model.edition.maximum(in: rules.modes[0]))
+        try site.classStore.changeSchedule(of: classes[term].id) { schedule in
+            schedule.exams[Self.lab] = rules.isExam ? Exam(id: Self.lab, number: 1) : nil
+            var stored = schedule.assignments[Self.lab] ?? Assignment()
+            stored.exam = rules.isExam ? Self.lab : nil
+            stored.minutes = rules.minutes.map { Int($0) }
+            stored.opens = rules.isExam ? 0 : nil
+            stored.due = rules.due
+            stored.closes = rules.closes
+            stored.latePercent = rules.latePercent
+            stored.maxAttempts = rules.attempts
+            stored.modes = Set(rules.modes.compactMap(Mode.init))
+            stored.maxPoints = model.maximum(in: term)
+            stored.withholdsWrittenPoints = rules.withholdsWrittenPoints
+            if rules.isExam || schedule.assignments[Self.lab]?.opens != nil { schedule.assignments[Self.lab] = stored }
+        }
+        guard !rules.isExam else { return }
         var fields = [("do", "save"), ("graded", "on"), ("due", field(rules.due)), ("closes", field(rules.closes))]
         fields += [("late-percent", "\(rules.latePercent)"), ("attempts", rules.attempts.map { "\($0)" } ?? "")]
-        fields += [
-            ("minutes", rules.minutes.map { "\($0)" } ?? ""), ("max-points", maximum.map { "\($0)" } ?? ""),
-        ]
-        fields +=
-            rules.modes.map { ("mode", $0) } + (rules.isExam ? [("exam", "on"), ("opens", "2001-01-01T00:00")] : [])
-        fields.append(("written-points", rules.withholdsWrittenPoints ? "withheld" : "shown"))
-        try await post("labs/\(Self.lab)", in: term, fields)
-        model.terms[term].rules = rules
-        model.terms[term].rules.maximum = maximum ?? Double(model.edition.maximum(in: rules.modes[0]))
+        fields += [("max-points", maximum.map { "\($0)" } ?? ""), ("written-points", "shown")]
+        try await post("labs/\(Self.lab)", in: term, fields + rules.modes.map { ("mode", $0) })
     }
 
     /// Only for learners whose time is up. Any other sitting would end at the real time, not at `clock`.
     private func grantRetakes(in term: Int) async throws {
         let now: Int64 = WallTime.now() / 60 * 60
         for person in model.terms[term].members.sorted() where model.terms[term].rules.isExam {
-            guard !model.ownAttempts(of: person, in: term).isEmpty, model.ownCutoffs(of: person, in: term).closes < now
+            guard model.terms[term].starts[person] != nil, model.ownCutoffs(of: person, in: term).closes < now
             else { continue }
             let id: PersonID = try #require(people[person]).person.id
             let due: Int64 = max(now + 86_400, model.cutoffs(of: person, in: term).due)

@@ -20,8 +20,13 @@ struct CopyRulesTests {
         try site.classes.changeClass(earlier.id) { $0.timeZone = "Asia/Tokyo" }
         try await site.upload(pack: ManagedSite.pack(), to: earlier.id, as: teacher, isHidden: true)
         var exam = Assignment(due: due)
-        (exam.isExam, exam.opens, exam.solutions) = (true, due - 3_600, .open)
-        try site.classes.changeSchedule(of: earlier.id) { $0.assignments["mine/first"] = exam }
+        exam.exam = "exams/1"
+        exam.opens = due - 3_600
+        exam.solutions = .open
+        try site.classes.changeSchedule(of: earlier.id) {
+            $0.assignments["mine/first"] = exam
+            $0.exams["exams/1"] = Exam(id: "exams/1", number: 1)
+        }
     }
 
     private func preview(in labClass: LabClass, days: String = "7", as user: ManagedSite.User? = nil) async throws

@@ -31,6 +31,9 @@ struct AccessMiddleware: RouterMiddleware {
                 }
             } else if await !authenticator.isPublic(lab) {
                 throw Self.hiddenLab
+            } else if try await authenticator.examLocks(on: lab).contains(where: { $0.period.contains(WallTime.now()) })
+            {
+                return ScenePicture.neutral.response(to: request, cacheControl: "no-store")
             }
             return try await next(request, context)
         }
@@ -45,6 +48,7 @@ struct AccessMiddleware: RouterMiddleware {
             }
             let grant = try await authenticator.grant(
                 for: context.visitor, context.account, lab: context.labID, classID: LabAddress.classID(in: request))
+            if let exam = grant.unstartedExam, request.isReadOnly, !request.isFetched { return .seeOther(exam.path) }
             if grant.isHidden { throw Self.hiddenLab }
             context.knownVisitor?.access = grant.access
             (context.packs, context.classChoices) = (grant.packs, grant.choices)
@@ -54,7 +58,9 @@ struct AccessMiddleware: RouterMiddleware {
             context.knownMembership = membership
             await authenticator.joinLimiter.expect(
                 membership.labClass.code, from: context.clientAddress(of: request), using: authenticator.services)
-            context.packs = try await authenticator.classes([membership]).packs
+            context.packs =
+                try await authenticator.schedule(of: membership.labClass, revision: membership.scheduleRevision).packs
+                .map { [$0] } ?? []
         case .administrator: if try !context.visitor.person.isAdministrator { throw Self.refusal(.administrator) }
         }
         return try await next(request, context)

@@ -31,6 +31,11 @@ package final class Authenticator: Sendable {
         let revision: String
     }
 
+    struct LockKey: Hashable {
+        let lab: String
+        let revision: Int32
+    }
+
     private struct SittingKey: Hashable {
         let person: PersonID
         let lab: String
@@ -46,6 +51,7 @@ package final class Authenticator: Sendable {
     let trustedProxies: [AddressRange]
     private let accounts = BoundedCache<AccountKey, Account>(lifetime: .seconds(5))
     private let schedules = BoundedCache<ScheduleKey, Schedule>(lifetime: .seconds(30))
+    let locks = BoundedCache<LockKey, [ExamLock]>(lifetime: .seconds(5))
     private let sittings = BoundedCache<SittingKey, (revision: Int32, enrolment: Enrolment)>(lifetime: .seconds(30))
 
     package init(_ access: SiteAccess, services: SiteServices, trustedProxies: [AddressRange] = []) {
@@ -67,18 +73,22 @@ package final class Authenticator: Sendable {
         return account
     }
 
-    /// The classes with their labs and deadlines, in the same order.
-    func classes(_ memberships: [Membership]) async throws -> [ScheduledClass] {
+    /// The account's classes with their labs and deadlines, oldest first.
+    func classes(of account: Account, where isIncluded: (Membership) -> Bool = { _ in true }) async throws
+        -> [ScheduledClass]
+    {
         var classes: [ScheduledClass] = []
-        for membership in memberships {
-            let labClass = membership.labClass
-            let key = ScheduleKey(labClass: labClass, revision: membership.scheduleRevision)
-            let schedule = try await schedules.value(for: key) {
-                try await services.query { try $0.schedule(of: labClass) }
-            }
-            classes.append(ScheduledClass(membership: membership, schedule: schedule))
+        for membership in account.memberships.filter(isIncluded) {
+            let schedule = try await schedule(of: membership.labClass, revision: membership.scheduleRevision)
+            classes.append(ScheduledClass(membership: membership, schedule: schedule, person: account.person.id))
         }
         return classes
+    }
+
+    func schedule(of labClass: LabClass, revision: String) async throws -> Schedule {
+        try await schedules.value(for: ScheduleKey(labClass: labClass, revision: revision)) {
+            try await services.query { try $0.schedule(of: labClass) }
+        }
     }
 
     /// Adds the attempts that the person has started. Once none is left, only an exclusive write can change them.

@@ -35,8 +35,13 @@ struct AssignmentMiddleware: RouterMiddleware {
         }
         if let reason = access.closedReason(now: now) {
             if isPage, access.enrolment != nil { return try await routes.page(address, context, status: .forbidden) }
-            if case .timeIsUp = reason { throw SiteError(HostingError.timeIsUp) }
-            throw SiteError(.forbidden, reason.text)
+            guard case .timeIsUp = reason else { throw SiteError(.forbidden, reason.text) }
+            if !request.isReadOnly, let sitting = access.enrolment?.sitting {
+                try? await routes.services.query(for: visitor.person.learner) {
+                    try $0.recordLateInput(of: visitor.person.id, in: sitting, clock: now)
+                }
+            }
+            throw SiteError(HostingError.timeIsUp)
         }
         if exemption == .attemptRules { return try await next(request, context) }
         if let refusal = access.refusal(toOpen: address.mode, isPractice: address.seed != nil, now: now) {
@@ -45,9 +50,9 @@ struct AssignmentMiddleware: RouterMiddleware {
             }
             throw SiteError(.forbidden, refusal)
         }
-        // Only the Start button may use up an attempt or start the clock.
-        if let own = access.enrolment, own.isLimited, isGraded, request.isReadOnly || request.isFetched,
-            !own.startedModes.contains(address.mode)
+        // Only the Start button may use up an attempt.
+        if let own = access.enrolment, own.needsStart(in: address.mode), isGraded,
+            request.isReadOnly || request.isFetched
         {
             guard isPage else { throw SiteError(.conflict, "You have not started this lab yet. Reload the page.") }
             return try await routes.page(address, context)

@@ -13,9 +13,6 @@ struct AssignmentPage {
     let enrolment: Enrolment
     let grade: LabGrade?
     let now: Int64
-    var refusal: StartCodeRefusal?
-
-    static let codeField = "start-code"
 
     var html: String {
         let title: String = lab.withoutValues(lab.title)
@@ -42,43 +39,22 @@ struct AssignmentPage {
         }
         let modes: [Mode] = visitor.access.modes(of: lab, now: now).filter(\.counts)
         let target: LabAddress = modes.contains(address.mode) ? address : address.with(mode: modes.first ?? .lab)
-        guard enrolment.isLimited, !enrolment.startedModes.contains(target.mode) else {
+        guard enrolment.needsStart(in: target.mode) else {
             return
                 "<p class=\"buttons\"><a class=\"button main\" href=\"\(url: target.path())\">Open the lab</a>\(back)</p>"
         }
-        // The staff may replace the code while this page is open, so the form goes to the route that can ask for it.
-        let path = target.path(enrolment.assignment.startCode == nil ? "" : AssignmentRoutes.part)
         return """
             <p class="lead">\(warning)</p>
-            \(refusal.map { "<p class=\"notice\" role=\"alert\">\($0.message)</p>" })
-            <form class="buttons" method="post" action="\(url: path)">
-              \(if: enrolment.lacksStartCode, codeField)
+            <form class="buttons" method="post" action="\(url: target.path())">
               \(Markup.submit(LabAction.Kind.start, "Start", style: "main"))\(back)
             </form>
             """
     }
 
-    private var codeField: Markup {
-        """
-        <label class="start-code">Start code <input name="\(Self.codeField)" required maxlength="20" autocomplete="off"
-          autocapitalize="characters" spellcheck="false"></label>
-        """
-    }
-
     private var warning: String {
-        let cutoffs: Cutoffs = enrolment.cutoffs
-        let percent: Int = enrolment.assignment.latePercent
-        if let closes = percent > 0 ? cutoffs.closes : cutoffs.due, now > closes {
-            return "This assignment has closed, so new work earns no points."
-        }
-        guard let limit = cutoffs.timeLimit, enrolment.startedModes.isEmpty else {
-            return enrolment.assignment.maxAttempts == nil ? "The exam is open." : "Starting uses one of your attempts."
-        }
-        let left: Int64 = min(limit, (cutoffs.closes ?? .max) - now)
-        let late: String? = cutoffs.due.flatMap {
-            now + left > $0 ? " Points earned after \(enrolment.dates.text($0)) count \(percent)%." : nil
-        }
-        return "You will have \(Countdown.minutes(left)). The clock keeps running if you leave the page." + (late ?? "")
+        let closes = enrolment.assignment.latePercent > 0 ? enrolment.cutoffs.closes : enrolment.cutoffs.due
+        return now > closes ?? .max
+            ? "This assignment has closed, so new work earns no points." : "Starting uses one of your attempts."
     }
 }
 

@@ -1,6 +1,7 @@
 package import Classroom
 import LabEngine
 import LabFormat
+import LabHosting
 import LabViews
 import Storage
 import Wording
@@ -38,6 +39,25 @@ package struct AttemptPoints {
 extension Visitor {
     /// Whether a class grades their work on the lab that they have opened.
     var isGraded: Bool { enrolment?.assignment.isGraded == true }
+
+    /// The exam in which they have opened the lab, until their time is up.
+    var runningExam: ExamSitting? { enrolment?.sitting.flatMap { $0.isRunning(now: WallTime.now()) ? $0 : nil } }
+}
+
+extension LabPage {
+    /// In an exam, the page shows all points on the exam's scale.
+    func scaled(_ points: Int) -> Double {
+        let possible = AttemptPoints(live.session, isAssigned: visitor.isGraded).possible
+        guard visitor.enrolment?.sitting != nil, live.session.journal.header.isGraded, possible > 0,
+            let worth = visitor.enrolment?.assignment.maxPoints
+        else { return Double(points) }
+        return Points.rounded(Double(points) * worth / Double(possible))
+    }
+
+    /// Such as "5 of 25 points".
+    func pointsText(_ earned: Int, of possible: Int) -> String {
+        "\(Points.text(scaled(earned))) of \(Points.counted(scaled(possible)))"
+    }
 }
 
 extension UploadResult.Attempt {

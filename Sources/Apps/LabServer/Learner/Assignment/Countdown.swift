@@ -10,9 +10,10 @@ enum Countdown {
         seconds < 60 ? "less than a minute" : counted(seconds / 60, "minute")
     }
 
-    static func markup(seconds: Int64, at address: LabAddress) -> Markup {
+    /// - Parameter source: The path of the route.
+    static func markup(seconds: Int64, source: String) -> Markup {
         """
-        <span id="countdown" role="timer" data-url="\(url: address.path(part))" data-seconds="\(seconds)">\(minutes(seconds)) left</span>
+        <span id="countdown" role="timer" data-url="\(url: source)" data-seconds="\(seconds)">\(minutes(seconds)) left</span>
         """
     }
 }

@@ -9,13 +9,34 @@ import Wording
 package struct GradeBreakdown {
     let grade: LabGrade
     let dates: ClassDate
+    /// The heading of an exam's part has its scaled points.
+    private let isPart: Bool
 
-    package init(grade: LabGrade, dates: ClassDate) { (self.grade, self.dates) = (grade, dates) }
+    package init(grade: LabGrade, dates: ClassDate, isPart: Bool = false) {
+        self.grade = grade
+        self.dates = dates
+        self.isPart = isPart
+    }
 
-    package var markup: Markup {
-        let total: Markup =
+    package var markup: Markup { "\(total)<dl class=\"breakdown\">\(allRows)</dl>" }
+
+    var total: Markup {
+        let text: Markup =
             grade.points.map { "<b>\(Points.text($0))</b> <span class=\"dim\">of \(Points.text(grade.maximum))</span>" }
             ?? "<b>\(capitalised(grade.text))</b>"
+        return
+            "<p class=\"grade-total\" id=\"grade\">\(text)\(if: grade.awaitsRelease, " <span class=\"dim\">so far</span>")</p>"
+    }
+
+    private func rows(of part: LabGrade.Part) -> Markup {
+        let points = "\(Points.text(part.grade?.workPoints ?? 0)) of \(Points.text(part.maximum))"
+        let details = part.grade.flatMap {
+            $0.work == nil ? nil : GradeBreakdown(grade: $0, dates: dates, isPart: true).allRows
+        }
+        return "\(Self.row(part.title, note: details == nil ? "no work" : "", points, isTotal: true))\(details)"
+    }
+
+    private var allRows: Markup {
         let override: Markup? = grade.override.map {
             Self.row(
                 grade.isExcused ? "Excused by an instructor" : "Set by an instructor", note: $0.reason,
@@ -30,10 +51,8 @@ package struct GradeBreakdown {
         let against: Markup? = grade.attemptsAgainstRules.last.map {
             Self.row("Work \($0.reason.text)", note: "It only counts if an instructor accepts it.", "+ 0")
         }
-        return """
-            <p class="grade-total" id="grade">\(total)\(if: grade.awaitsRelease, " <span class=\"dim\">so far</span>")</p>
-            <dl class="breakdown">\(grade.work.map(rows) ?? [none])\(if: grade.hasModifiedCopy, modified)\(against)\(override)</dl>
-            """
+        guard grade.parts.isEmpty else { return "\(grade.parts.map(rows(of:)))\(override)" }
+        return "\(grade.work.map(rows) ?? [none])\(if: grade.hasModifiedCopy, modified)\(against)\(override)"
     }
 
     private var omitted: String { "Other work on this lab only counts if an instructor accepts it." }
@@ -63,7 +82,7 @@ package struct GradeBreakdown {
             rows.append(Self.row(cause.text, note: counted(grade.cappedPoints, "point"), "+ 0"))
         }
         rows += work.written.map(row(for:))
-        if Double(work.possible) != grade.maximum, let scaled = grade.workPoints {
+        if !isPart, Double(work.possible) != grade.maximum, let scaled = grade.workPoints {
             let title = "\(Points.text(work.earned)) of \(work.possible), scaled to \(Points.text(grade.maximum))"
             rows.append(Self.row(title, note: "", Points.text(scaled), isTotal: grade.override == nil))
         }
@@ -96,7 +115,7 @@ package struct GradeBreakdown {
 }
 
 extension LabGrade {
-    fileprivate var awaitsRelease: Bool { isUnreleased && override == nil && ungradedAnswers > 0 }
+    var awaitsRelease: Bool { isUnreleased && override == nil && ungradedAnswers > 0 }
 
     /// Such as "Grade: 5 of 25 (20 late points not counted)". Nil if the grade is simply the lab's points.
     var remark: String? {

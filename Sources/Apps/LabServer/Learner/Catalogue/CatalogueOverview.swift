@@ -159,7 +159,7 @@ struct CatalogueOverview {
         if let newest = classes.assigned(lab.id) {
             let own: [ListedLab] = classes.compactMap { [$0].assigned(lab.id) }
             guard let home = own.first(where: { $0.assigned?.attempts?.contains(summary.attempt.id) != false }),
-                home.assigned?.isOpen == true, newest.assigned?.isExam != true || home.assigned?.isExam == true
+                home.assigned?.isOpen == true, newest.assigned?.isExam != true
             else { return nil }
             (listed.assigned, listed.address.classID) = (home.assigned, home.address.classID)
         } else if classes.contains(where: { $0.hasAttempt(summary.attempt.id, at: lab.id) }) {

@@ -27,7 +27,16 @@ struct CataloguePage {
             """)
     }
 
-    private var contents: Markup { "\(suggestion)\(searchForm)\(overview.classes.compactMap(section))\(courses)" }
+    private var contents: Markup {
+        "\(exams)\(suggestion)\(searchForm)\(overview.classes.compactMap(section))\(courses)"
+    }
+
+    private var exams: Markup? {
+        let cards = overview.classes.flatMap { section in
+            section.exams.map { $0.markup(ClassDate(timeZone: section.labClass.timeZone)) }
+        }
+        return cards.isEmpty ? nil : "<ul class=\"exams\" role=\"list\" aria-label=\"Exams\">\(cards)</ul>"
+    }
 
     private var searchForm: Markup {
         """

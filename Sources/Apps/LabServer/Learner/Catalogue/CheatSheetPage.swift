@@ -48,8 +48,10 @@ struct CheatSheetPage {
     /// A summary gives away much of its lab's solution.
     private func reasonToWithhold(_ lab: ListedLab) -> String? {
         let (classes, now): ([ScheduledClass], Int64) = (overview.scheduledClasses, WallTime.now())
-        let access = LabAccess(of: visitor.person, lab: lab.id, in: classes.assigning(lab.id).last, classes: classes)
-        if access.hasExam(now: now) { return "This lab is an exam, so its summary is not available yet." }
+        var access = LabAccess(of: visitor.person, lab: lab.id, in: classes.assigning(lab.id).last, classes: classes)
+        let locks = try? ClassStore(overview.provider.store).examLocks(on: lab.id, in: overview.provider.library)
+        access.locks = (locks ?? []).binding(visitor.person, memberships: classes.map(\.membership))
+        if access.hasExam(now: now) { return "This lab is in an exam, so its summary is not available yet." }
         let isOpen = access.offersSolutions(now: now) && access.classesLimitingPractice(now: now).isEmpty
         guard !lab.isDone, !isOpen else { return nil }
         return "The summary appears when you finish this lab, or when its solutions are released."

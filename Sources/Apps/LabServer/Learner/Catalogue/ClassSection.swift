@@ -12,6 +12,8 @@ struct ClassSection {
     let hasAllLabs: Bool
     /// The labs that the class has chosen or given a due date, earliest due date first.
     let labs: [ListedLab]
+    /// The earliest first.
+    let exams: [ExamCard]
     /// All labs of the class, by id.
     fileprivate let all: [String: ListedLab]
 
@@ -28,9 +30,15 @@ struct ClassSection {
             scheduled.schedule, ClassDate(timeZone: labClass.timeZone), provider.catalogue()
         )
         let work = try StoredWork(of: labClass.id, in: ClassStore(provider.store), people: [person.id])
-            .visibleToLearners(in: schedule)
-        let grades: [String: LabGrade] =
-            try provider.grader(for: schedule).grades(for: work, in: schedule, now: now)[person.id] ?? [:]
+            .visibleToLearners(in: scheduled.completeSchedule)
+        let grader = try provider.grader(for: schedule)
+        let complete = scheduled.completeSchedule
+        let grades: [String: LabGrade] = try grader.grades(for: work, in: complete, now: now)[person.id] ?? [:]
+        let columns = try grader.columnGrades(of: person.id, from: grades, in: complete, now: now)
+        exams = scheduled.exams.map {
+            ExamCard(
+                sitting: $0, title: grader.title(of: $0.exam.id, in: complete), grade: columns[$0.exam.id], now: now)
+        }
         var (all, order): ([String: ListedLab], [String]) = ([:], [])
         for var lab in listed where all[lab.id] == nil {
             guard let rules = schedule.assignment(of: lab.id), let source = catalogue.labs[lab.id] else { continue }
@@ -60,7 +68,7 @@ struct ClassSection {
             lab.assigned = assigned
             lab.isOptional = false
             all[lab.id] = lab.unlockedIfChosen
-            if assigned.isChosen { order.append(lab.id) }
+            if assigned.isChosen, !rules.isExam || scheduled.exams.isEmpty { order.append(lab.id) }
         }
         self.all = all
         labs = order.compactMap { all[$0] }.sorted { $0.assigned?.due ?? .max < $1.assigned?.due ?? .max }

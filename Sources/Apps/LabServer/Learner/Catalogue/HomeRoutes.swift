@@ -55,7 +55,7 @@ struct HomeRoutes: Sendable {
     ) async throws -> Response {
         let account = try context.account
         let visitor = try context.visitor
-        let classes = try await authenticator.classes(account.memberships.filter(visitor.follows))
+        let classes = try await authenticator.classes(of: account, where: visitor.follows)
         return try await host.render(for: account.person.learner) {
             try render(CatalogueOverview(labs.including(classes.packs), visitor: visitor, classes: classes))
         }

@@ -71,7 +71,7 @@ enum LabCards {
     private static func deadline(_ lab: ListedLab) -> Markup? {
         guard let assigned = lab.assigned, let text = assigned.dateText(isOverdue: lab.isOverdue) else { return nil }
         let style: String = lab.isOverdue ? " overdue" : lab.isDone || assigned.isSettled ? " met" : ""
-        return "<p class=\"due\(style)\">\(if: assigned.isExam, "<span class=\"tag on\">Exam</span> ")\(text)</p>"
+        return "<p class=\"due\(style)\">\(text)</p>"
     }
 
     static func tag(_ lab: ListedLab) -> Markup? {

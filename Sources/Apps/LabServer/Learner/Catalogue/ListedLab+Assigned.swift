@@ -31,22 +31,20 @@ extension ListedLab {
         private let isExtended: Bool
 
         init(_ rules: Assignment, cutoffs: Cutoffs, grade: LabGrade?, dates: ClassDate, now: Int64) {
-            (due, hasPassed, isExam) = (cutoffs.due, now > cutoffs.due ?? .max, rules.isExam)
-            let isOver: Bool = rules.isExam && now > cutoffs.closes ?? .max
-            let result: String? = isOver && grade?.points != nil ? grade.map { "Grade: \($0.text)" } : nil
-            (self.grade, isSettled) = (grade?.remark ?? result, grade?.override != nil)
+            (due, hasPassed, isExam) = (cutoffs.due, now > cutoffs.due ?? .max && !rules.isExam, rules.isExam)
+            self.grade = grade?.remark
+            isSettled = grade?.override != nil
             opensText = rules.opens.flatMap { now < $0 ? dates.text($0) : nil }
             dueText = cutoffs.due.map(dates.text)
             isExtended = cutoffs.due ?? .min > rules.due ?? .max
-            isOpen = opensText == nil && !isSettled && !isOver
+            isOpen = opensText == nil && !isSettled && !isExam
         }
 
         func dateText(isOverdue: Bool) -> String? {
-            if hasClassEnded { return nil }
+            if hasClassEnded || isExam { return nil }
             if let opensText { return "Opens \(opensText)" }
-            let lead: String =
-                isOverdue ? "Overdue:" : isExam && hasPassed ? "Ended" : isExtended ? "Extended to" : "Due"
-            return dueText.map { "\(lead) \($0)" }
+            let lead: String = isExtended ? "Extended to" : "Due"
+            return dueText.map { "\(isOverdue ? "Overdue:" : lead) \($0)" }
         }
     }
 }

@@ -1,3 +1,4 @@
+import Classroom
 import Hummingbird
 import LabEngine
 import LabFormat
@@ -24,6 +25,7 @@ struct FinishRoutes: Sendable {
         let attempt: HostedAttempt = host.attempt(try address.key(in: context))
         // Finish hands in the written answers. If that fails, they stay drafts.
         _ = try? await attempt.commitDrafts()
+        if let exam = visitor.runningExam { return .seeOther(exam.path) }
         let live = try await attempt.view().live
         let page = try await host.render(for: visitor.person.learner) { () throws -> String in
             let overview = try labs.map { try CatalogueOverview($0.including(context.packs), visitor: visitor) }

@@ -18,7 +18,7 @@ struct LabHeader {
         """
         <header class="bar" id="bar">
           \(Logo.markup(showsName: false))
-          \(page.course.map { "<a class=\"crumb\" href=\"\(url: $0.pagePath())\"\(Markup.language($0.language))>\($0.title)</a>" })
+          \(crumb)
           <h1\(Markup.language(session.plan.lab.language))>\(title)</h1>
           \(page.address.isSandbox ? "<p class=\"facts end\">Not graded</p>" : progress)
           \(AskForHelp(page: page).markup())
@@ -27,11 +27,34 @@ struct LabHeader {
         """
     }
 
+    private var sitting: ExamSitting? { page.visitor.enrolment?.sitting }
+
+    private var crumb: Markup? {
+        guard let sitting else {
+            return page.course.map {
+                "<a class=\"crumb\" href=\"\(url: $0.pagePath())\"\(Markup.language($0.language))>\($0.title)</a>"
+            }
+        }
+        return "<a class=\"crumb\" href=\"\(url: sitting.path)\"><bdi>\(sitting.exam.title ?? "Exam")</bdi></a>"
+    }
+
+    /// In an exam of several labs, the way to the others.
+    private var allParts: Markup? {
+        guard let sitting, sitting.labs.count > 1, let index = sitting.labs.firstIndex(of: page.address.lab) else {
+            return nil
+        }
+        return """
+            <a class="button small" href="\(url: sitting.path)" title="See all parts">Part \(index + 1) of \(sitting.labs.count)</a>
+            """
+    }
+
     private var progress: Markup {
-        let earned: Markup = "\(AttemptPoints(session, isAssigned: page.visitor.isGraded).markup)"
+        let attempt = AttemptPoints(session, isAssigned: page.visitor.isGraded)
+        let earned: Markup =
+            sitting == nil ? attempt.markup : "\(page.pointsText(session.points, of: attempt.possible))"
         if let puzzle = page.puzzle {
             return """
-                \(puzzle.markup)
+                \(sitting == nil ? puzzle.markup : allParts)
                 \(if: puzzle.offersAnother, page.form(style: "another", PuzzleProgress.anotherButton(style: "small")))
                 \(deadline)
                 <p class="facts end"><span class="saved">\(if: page.visitor.isGraded, "\(earned) · ")saved</span></p>
@@ -44,7 +67,7 @@ struct LabHeader {
             ? "Practice<span class=\"saved\"> · \(earned)</span>" : "\(earned)<span class=\"saved\"> · saved</span>"
         return """
             <nav class="steps" aria-label="Steps"><ol role="list">\(session.plan.steps.map(step))</ol></nav>
-            \(deadline)
+            \(allParts)\(deadline)
             <p class="facts end">\(session.plan.mode.counts ? points : "Demonstration")</p>
             """
     }
@@ -82,7 +105,7 @@ struct LabHeader {
             return ("Over the attempt limit: points do not count", "tag warn")
         }
         if let end = page.limits.end, end - now < 24 * 3_600 {
-            return (Countdown.markup(seconds: max(end - now, 0), at: page.address), "tag on")
+            return (Countdown.markup(seconds: max(end - now, 0), source: page.address.path(Countdown.part)), "tag on")
         }
         if let grade = page.grade, grade.latePoints > 0 || grade.override != nil || grade.hasModifiedCopy,
             let remark = grade.remark

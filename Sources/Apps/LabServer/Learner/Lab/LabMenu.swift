@@ -51,6 +51,9 @@ struct LabMenu {
     }
 
     private var links: Markup {
+        if let exam = page.visitor.runningExam {
+            return "<li><a href=\"\(url: exam.path)\">All parts of the exam</a></li>\(accountLinks)"
+        }
         let address = page.address
         let canSubmit =
             session.plan.mode.counts && address.seed == nil && address.start == nil

@@ -211,7 +211,9 @@ struct LabRoutes: Sendable {
             page.driverPort = visit.driverPort
             page.sceneLayout = page.isDemo ? .narrow : visit.sceneLayout
             let (lab, now): (Lab, Int64) = (live.session.plan.lab, WallTime.now())
-            if lab.isPuzzle { page.teachingLabs = lab.prerequisites.compactMap { labs?.listedLab($0.name) } }
+            if lab.isPuzzle, visit.visitor.runningExam == nil {
+                page.teachingLabs = lab.prerequisites.compactMap { labs?.listedLab($0.name) }
+            }
             page.modes = lab.modes(allowedBy: course)
                 .filter(visit.visitor.access.modes(of: lab, now: now).contains)
             if let own = visit.visitor.access.learnerEnrolment, own.override != nil || now > own.cutoffs.due ?? .max {

@@ -58,7 +58,7 @@ struct StatusLine {
         let session = page.live.session
         guard session.hasPassed(step: session.stepNumber) else { return "This step has not passed yet." }
         let earned = session.points(ofStep: session.stepNumber).points
-        return "You have \(earned) of \(counted(session.step.points, "point")) for this step."
+        return "You have \(page.pointsText(earned, of: session.step.points)) for this step."
     }
 
     /// The step's progress, and what to do next once nothing is missing.

@@ -39,9 +39,9 @@ struct SubmissionRoutes: Sendable {
             guard course != nil else { throw SiteError.unknownCourse(id) }
             let person: Person = try context.visitor.person
             return try await respond(to: context, course: id) { work in
-                let classes: [ScheduledClass] = try ClassStore(labs.store).scheduledClasses(of: person)
-                return try Self.archive(id, of: work) {
-                    LabAccess(of: person, lab: $0, in: nil, classes: classes).hasExam(now: WallTime.now())
+                try Self.archive(id, of: work) {
+                    try ClassStore(labs.store).access(of: person.learner, to: $0, in: labs.library).hasExam(
+                        now: WallTime.now())
                 }
             }
         }
@@ -74,9 +74,11 @@ struct SubmissionRoutes: Sendable {
             name: submission.fileName(), type: "application/octet-stream", bytes: Array(submission.text.utf8))
     }
 
-    private static func archive(_ course: String, of work: LearnerWork, hasExam: (String) -> Bool) throws -> Download {
+    private static func archive(_ course: String, of work: LearnerWork, hasExam: (String) throws -> Bool) throws
+        -> Download
+    {
         let started: [String] = try work.startedCourseLabs()
-        let labs: [String] = started.filter { !hasExam($0) }
+        let labs: [String] = try started.filter { try !hasExam($0) }
         guard !labs.isEmpty else { throw started.isEmpty ? nothingToSubmit("course") : duringExam }
         var names: Set<String> = []
         let bytes = try ZipWriter.download(instead: "Download each lab's submission from its page instead.") { zip in

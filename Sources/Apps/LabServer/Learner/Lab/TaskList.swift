@@ -107,7 +107,7 @@ struct TaskList {
         guard session.plan.mode.counts, page.address.review?.hidesName != true else { return nil }
         if session.hasPassed(step: session.stepNumber) {
             let earned = session.points(ofStep: session.stepNumber)
-            return "<p class=\"tag good\">Passed, \(earned.points) of \(counted(earned.of, "point"))</p>"
+            return "<p class=\"tag good\">Passed, \(page.pointsText(earned.points, of: earned.of))</p>"
         }
         if session.hasGivenUp(step: session.stepNumber) { return #"<p class="tag warn">Given up</p>"# }
         if isPaused { return #"<p class="tag warn">Scenario changed</p>"# }
@@ -126,7 +126,7 @@ struct TaskList {
             }
         let isPartial = verdict.points != verdict.of && verdict.points > 0
         let points: Markup = """
-            <span class="points">\(if: isPartial, "\(verdict.points)/")\(verdict.of)<span
+            <span class="points">\(if: isPartial, "\(Points.text(page.scaled(verdict.points)))/")\(Points.text(page.scaled(verdict.of)))<span
               class="visually-hidden"> \(inflected("point", for: verdict.of))</span></span>
             """
         let advice = advice.map { text -> Markup in

@@ -2,6 +2,7 @@
 package enum Change: String, FormOutcome {
     case created, classDeleted, settings, code, timeZone
     case labs, rules, extended, extensionRemoved, allowance, grade, regraded, released
+    case exam, examDeleted, minutes
     case ended, reopened, copied, rulesCopied, opened
     case packChosen, packRemoved, packDiscarded
     case added, renamed, role, merged, revoked, removed, deleted
@@ -17,6 +18,9 @@ package enum Change: String, FormOutcome {
         case .timeZone: "Time zone changed."
         case .labs: "Assignments saved."
         case .rules: "Rules saved."
+        case .exam: "Exam saved."
+        case .examDeleted: "Exam deleted."
+        case .minutes: "Minutes added."
         case .allowance: "Extra time saved."
         case .grade: "Saved."
         case .regraded: "Regrade saved."

@@ -11,6 +11,7 @@ package struct ClassAddress: Sendable, Hashable {
     package static let list = "/classes"
     package static let copyRulesPart = "copy-rules"
     package static let bulkRulesPart = "rules"
+    package static let startCodePart = "code"
 
     package init(_ labClass: LabClass) { id = labClass.id }
     package init(id: ClassID) { self.id = id }
@@ -26,8 +27,9 @@ package struct ClassAddress: Sendable, Hashable {
 
     package func rules(of lab: String) -> String { path("labs/\(lab)") }
 
-    package func startCode(of lab: String, _ query: [(String, String)] = []) -> String {
-        path("start-code/\(lab)", query)
+    /// Without a part, the exam's dashboard.
+    package func exam(_ exam: Exam, _ part: String = "", _ query: [(String, String)] = []) -> String {
+        path("exams/\(exam.number)" + (part.isEmpty ? "" : "/\(part)"), query)
     }
 
     package func regrade(of lab: String) -> String { path("regrade/\(lab)") }

@@ -34,7 +34,7 @@ struct DashboardPage {
         let charts = TaskCharts(board: board)
         return """
             \(head(live))
-            \(chooser.hint(showing: lab, address))\(regrades.markup)\(editions)
+            \(exams)\(chooser.hint(showing: lab, address))\(regrades.markup)\(editions)
             \(counts)
             <div class="columns" id="board">
               \(LearnerTable(board: board, address: address, dates: dates, now: now, secondsLeft: secondsLeft).markup())
@@ -72,9 +72,23 @@ struct DashboardPage {
     }
 
     private var startCode: Markup? {
-        guard schedule.assignments[lab]?.startCode != nil else { return nil }
-        let path = address.classAddress.startCode(of: lab, address.hidesNames ? HiddenNames.query : [])
+        guard let exam = schedule.exams[schedule.column(of: lab)], exam.startCode != nil else { return nil }
+        let path = address.classAddress.exam(
+            exam, ClassAddress.startCodePart, address.hidesNames ? HiddenNames.query : [])
         return "<a class=\"button\" href=\"\(url: path)\">Start code</a>"
+    }
+
+    /// Links to the exam of this lab, and to those that are open or open within a day.
+    private var exams: [Markup] {
+        schedule.orderedExams.filter { exam in
+            let opens = schedule.rules(of: exam.id)?.opens ?? .min
+            return schedule.column(of: lab) == exam.id
+                || opens < now + LocalTime.day && now <= schedule.lastClose(of: exam.id) ?? .max
+        }.map { exam in
+            """
+            <p class="notice elsewhere">Exam: <a href="\(url: address.classAddress.exam(exam))"><bdi>\(exam.title ?? chooser.title(of: exam.id))</bdi></a></p>
+            """
+        }
     }
 
     private var editions: Markup? {

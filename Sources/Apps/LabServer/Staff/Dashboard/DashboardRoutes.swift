@@ -66,7 +66,7 @@ struct DashboardRoutes: Sendable {
         let work = try StoredWork(of: labClass.id, in: classes, lab: lab.id)
         let scope = AttemptScope(classID: labClass.id, isExam: schedule.assignments[lab.id]?.isExam == true)
         let grader: ClassGrader = try labs.grader(for: schedule)
-        let secondsLeft = schedule.secondsLeft(inExam: lab.id, attempts: work.attempts, now: now)
+        let secondsLeft = schedule.secondsLeft(inExamWith: lab.id, now: now)
         let board = LabBoard(
             lab, people: people, attempts: work.attempts.filter { scope.includes($0.origin) || $0.isAccepted },
             grades: try grader.grades(for: work, in: schedule, now: now), requests: requests,

@@ -26,7 +26,7 @@ struct GuideRoutes: Sendable {
             let edition = try await services.query(for: learner) { classes in
                 let edition = try labs.including(context.packs).edition(of: context.labID ?? "")
                 // The staff of one class can be learners in another.
-                let access = try classes.access(of: learner, to: edition.lab.id)
+                let access = try classes.access(of: learner, to: edition.lab.id, in: labs.library)
                 guard access.offersSolutions(now: WallTime.now()), access.closedReason(now: WallTime.now()) == nil
                 else {
                     throw SiteError(.forbidden, "A class that you attend has not released the solutions of this lab.")

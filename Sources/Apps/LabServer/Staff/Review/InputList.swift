@@ -1,8 +1,8 @@
 import Classroom
 import LabEngine
-import LabHosting
+package import LabHosting
 import LabMarkup
-import LabViews
+package import LabViews
 import Wording
 
 /// The inputs of an attempt on the read-only page, with the controls that step through them.
@@ -118,7 +118,7 @@ struct InputList {
         let showsPoints = input.addedPoints != 0 && !review.work.address.hidesName
         return """
             <span class="time">\(input.clock.map(review.work.dates.time) ?? "")</span> <code
-              translate="no">\(HelpQuestion.excerpt(of: input.text))</code>\(if: showsPoints, " <span class=\"time\">\(change)</span>") \(input.outcome.map(Self.tag))
+              translate="no">\(HelpQuestion.excerpt(of: input.text))</code>\(if: showsPoints, " <span class=\"time\">\(change)</span>") \(input.outcome.map(\.tag))
             """
     }
 
@@ -126,10 +126,12 @@ struct InputList {
         let items: [Markup] = input.verdicts.map { "<li>\($0.holds ? "Passed" : "Failed"): \($0.title)</li>" }
         return items.isEmpty ? nil : "<ul class=\"recorded\" role=\"list\">\(items)</ul>"
     }
+}
 
-    private static func tag(_ outcome: ReviewedInput.Outcome) -> Markup {
+extension ReviewedInput.Outcome {
+    package var tag: Markup {
         let (style, word): (String, String) =
-            switch outcome {
+            switch self {
             case .error: ("bad", "error")
             case .wrongAnswer: ("bad", "wrong")
             case .failedCheck: ("bad", "failed")

@@ -1,4 +1,5 @@
 import Classroom
+import Grading
 import HTTPTypes
 import Hummingbird
 import LTI
@@ -33,9 +34,17 @@ struct DeepLinkRoutes: Sendable {
     }
 
     private func page(for selection: LabSelection, _ classes: ClassStore) throws -> LabPickerPage {
-        let packs: [ClassPacks] = try classes.schedule(of: selection.labClass).packs.map { [$0] } ?? []
+        let schedule = try classes.schedule(of: selection.labClass)
+        let catalogue = try labs.including(schedule.packs.map { [$0] } ?? []).catalogue()
+        let exams = try schedule.orderedExams.map { exam in
+            let points = try labs.grader(for: schedule).maximum(ofColumn: exam.id, in: schedule, now: WallTime.now())
+            return LabPickerPage.ListedExam(
+                id: exam.id, title: catalogue.title(of: exam.id, in: schedule), points: points,
+                minutes: schedule.rules(of: exam.id)?.minutes ?? 0)
+        }
         return LabPickerPage(
-            selection: selection, catalogue: try labs.including(packs).catalogue())
+            selection: selection, catalogue: catalogue, groups: LabGroup.all(in: catalogue, outsideExamsOf: schedule),
+            exams: exams)
     }
 
     private func complete(_ fields: FormFields, _ classes: ClassStore, _ context: SiteContext) throws -> Response {
@@ -43,13 +52,15 @@ struct DeepLinkRoutes: Sendable {
         if fields["do"] == "cancel" { return try returning([], for: selection, classes) }
         let picker: LabPickerPage = try page(for: selection, classes)
         let ticked = Set(fields.all("lab"))
-        let chosen: [String] = picker.catalogue.ordered(ticked)
+        let exams = picker.exams.filter { ticked.contains($0.id) }
+        let chosen: [String] = picker.catalogue.ordered(ticked.intersection(picker.groups.flatMap(\.labs)))
+        let count = exams.count + chosen.count
         let problem: String? =
-            if chosen.count < ticked.count {
+            if count < ticked.count {
                 "A lab that you chose is no longer available. Choose again."
-            } else if chosen.isEmpty {
+            } else if count == 0 {
                 "Choose a lab first."
-            } else if chosen.count > 1, !selection.request.acceptsMultiple {
+            } else if count > 1, !selection.request.acceptsMultiple {
                 "The platform accepts only one lab here."
             } else {
                 nil
@@ -57,9 +68,12 @@ struct DeepLinkRoutes: Sendable {
         if let problem { return Self.response(picker.html(problem: problem), selection, status: .badRequest) }
         try classes.assign(picker.catalogue.homework(chosen), to: selection.labClass)
         let links: [DeepLink] = chosen.compactMap { picker.catalogue.labs[$0] }.map(ListedLab.init(linking:)).map {
+            DeepLink(lab: $0.id, title: $0.title, points: Double($0.points), url: context.toolURLs.launch)
+        }
+        let examLinks = exams.map {
             DeepLink(lab: $0.id, title: $0.title, points: $0.points, url: context.toolURLs.launch)
         }
-        return try returning(links, for: selection, classes)
+        return try returning(examLinks + links, for: selection, classes)
     }
 
     /// A form that posts the signed response to the platform.

@@ -9,13 +9,22 @@ import Wording
 
 /// The labs of a class by course, for an instructor to choose from inside the platform's frame.
 struct LabPickerPage {
+    struct ListedExam {
+        let id: String
+        let title: String
+        let points: Double
+        let minutes: Int
+    }
+
     let selection: LabSelection
     let catalogue: Catalogue
+    let groups: [LabGroup]
+    let exams: [ListedExam]
 
     private var isMultiple: Bool { selection.request.acceptsMultiple }
 
     func html(problem: String? = nil) -> String {
-        let groups: [(offset: Int, element: LabGroup)] = Array(LabGroup.all(in: catalogue).enumerated())
+        let groups: [(offset: Int, element: LabGroup)] = Array(groups.enumerated())
         let title: String = isMultiple ? "Choose labs" : "Choose a lab"
         let links: [Markup] = groups.map {
             """
@@ -39,7 +48,7 @@ struct LabPickerPage {
               </header>
               <nav aria-label="Courses"><ul role="list">\(links)</ul></nav>
               <main id="content">
-                \(groups.map { section($0.element, number: $0.offset) })
+                \(if: !exams.isEmpty, examSection)\(groups.map { section($0.element, number: $0.offset) })
                 <p id="no-labs"\(if: !groups.isEmpty, " hidden")>No labs found.</p>
               </main>
               <footer>
@@ -67,6 +76,21 @@ struct LabPickerPage {
               <ul class="card" role="list">\(labs.map(row))</ul>
             </section>
             """
+    }
+
+    private var examSection: Markup {
+        let rows = exams.map { exam -> Markup in
+            """
+            <li><label>
+              <input type="\(isMultiple ? "checkbox" : "radio")" name="lab" value="\(exam.id)"
+                data-points="\(Points.text(exam.points))" data-minutes="\(exam.minutes)">
+              <span class="thumbnail">\(Logo.picture)</span><span class="about"><b><bdi>\(exam.title)</bdi></b></span>
+              <span class="figures"><b>\(Points.counted(exam.points))</b></span>
+            </label></li>
+            """
+        }
+        return
+            "<section id=\"exams\"><div class=\"course\"><h2>Exams</h2></div><ul class=\"card\" role=\"list\">\(rows)</ul></section>"
     }
 
     private func row(_ lab: ListedLab) -> Markup {

@@ -35,10 +35,10 @@ extension PassbackPage {
     var columnTable: Markup {
         let live: [PassbackReport.Column] = report.columns.filter { !$0.isDeleted }
         let all: [String] = labs.union(live.map(\.lab)).sorted {
-            catalogue.title(ofLab: $0) < catalogue.title(ofLab: $1)
+            catalogue.title(of: $0, in: schedule) < catalogue.title(of: $1, in: schedule)
         }
         let rows: [Markup] = all.flatMap { lab -> [Markup] in
-            let name: Markup = "<th scope=\"row\" class=\"wrap\">\(catalogue.title(ofLab: lab))</th>"
+            let name: Markup = "<th scope=\"row\" class=\"wrap\">\(catalogue.title(of: lab, in: schedule))</th>"
             let found: [PassbackReport.Column] = live.filter { $0.lab == lab }
             guard let reason = reasonForNoGrades(in: lab, hasColumn: !found.isEmpty) else {
                 return found.map { "<tr>\(name)\(cells(of: $0))</tr>" }
@@ -91,9 +91,12 @@ extension PassbackPage {
         "<th scope=\"col\">Learner</th><th scope=\"col\">Lab</th><th scope=\"col\" class=\"number\">Points</th>"
 
     private func reasonForNoGrades(in lab: String, hasColumn: Bool) -> String? {
-        guard schedule.contains(lab) else { return "Not sent, because the lab is not in this class." }
+        guard schedule.column(of: lab) == lab else { return "Not sent, because the lab is part of an exam." }
+        guard schedule.labs(in: lab).contains(where: schedule.contains) else {
+            return "Not sent, because the lab is not in this class."
+        }
         guard schedule.labClass.ended == nil else { return "Not sent, because the class has ended." }
-        guard schedule.isGraded(lab) else { return "Not sent, because the lab is not graded." }
+        guard schedule.hasGradedColumn(lab) else { return "Not sent, because the lab is not graded." }
         if hasColumn { return nil }
         let state: String = report.columns.contains { $0.lab == lab } ? "The column was deleted." : "No column."
         return "\(state) To get grades, add the lab as a graded assignment on the platform."
@@ -106,13 +109,13 @@ extension PassbackPage {
             "<td class=\"number\">\($0)</td>"
         }
         return
-            "<td class=\"file-name\">\(column.label ?? "The column of its link")\(if: schedule.deadlines[column.lab] == nil, undated)</td>\(numbers)"
+            "<td class=\"file-name\">\(column.label ?? "The column of its link")\(if: schedule.rules(of: column.lab)?.due == nil, undated)</td>\(numbers)"
     }
 
     private func cells(_ person: PersonID, lab: String, _ points: Double, of maxPoints: Double) -> Markup {
         """
         <th scope="row"><a href="\(url: address.person(person))">\(names[person] ?? "")</a></th>
-        <td class="lab-name">\(catalogue.title(ofLab: lab))</td><td class="number">\(Points.text(points)) of \(Points.text(maxPoints))</td>
+        <td class="lab-name">\(catalogue.title(of: lab, in: schedule))</td><td class="number">\(Points.text(points)) of \(Points.text(maxPoints))</td>
         """
     }
 

@@ -38,7 +38,8 @@ struct PassbackPage {
         members = try classes.members(of: id)
         names = members.labels
         schedule = try classes.schedule(of: membership.labClass)
-        labs = schedule.chosenLabs.union(try classes.activity(in: id, now: 0).keys.filter(schedule.contains))
+        let used = try classes.activity(in: id, now: 0).keys.filter(schedule.contains)
+        labs = Set(schedule.chosenLabs.union(used).map(schedule.column(of:)))
         log = try classes.scoreLog(of: id, before: before, limit: Self.logPageSize + 1)
         isFirstLogPage = before == nil
     }

@@ -8,7 +8,7 @@ import Storage
 /// Overrides a grade, excuses a learner, or accepts work that does not count by itself.
 struct GradeForm {
     enum Action: String, CaseIterable {
-        case set, excuse, clear, accept, exclude, minutes, retake
+        case set, excuse, clear, accept, exclude, minutes, link, window, retake
     }
 
     let target: GradeRequest
@@ -16,6 +16,9 @@ struct GradeForm {
     private var request: ClassRequest { target.request }
 
     func perform() throws -> Response {
+        if ![.minutes, .link].contains(Action(rawValue: request.fields["do"] ?? "")) {
+            try request.requireInstructor()
+        }
         try target.storedValues.requireUnchanged(since: request.fields)
         var preview: Response?
         switch try request.staff.action(Action.self) {
@@ -26,6 +29,8 @@ struct GradeForm {
         case .accept: preview = try setAccepted(true)
         case .exclude: preview = try setAccepted(false)
         case .minutes: preview = try ExamTimeForm(target).addMinutes()
+        case .link: return try ExamTimeForm(target).issueLink()
+        case .window: preview = try ExamTimeForm(target).setWindow()
         case .retake: preview = try ExamTimeForm(target).grantRetake()
         }
         return preview ?? .seeOther(target.path, notice: Change.grade)

@@ -16,7 +16,10 @@ struct GradePage {
     private var request: ClassRequest { target.request }
     private var person: Person { target.person }
     private var canChange: Bool { request.isInstructor && request.labClass.ended == nil }
-    private var hasStarted: Bool { target.work.attempts.contains { $0.isInClass && $0.attempt.header.isGraded } }
+    private var hasStarted: Bool {
+        if let sitting = target.sitting { return sitting.started != nil }
+        return target.work.attempts.contains { $0.isInClass && $0.attempt.header.isGraded }
+    }
 
     func html(notice: Notice?) -> String {
         let breakdown: Markup =
@@ -25,7 +28,7 @@ struct GradePage {
         return request.frame(.gradebook).page(
             "\(person.name) - \(details.title)", notice: notice,
             """
-            \(request.address.backLink())
+            \(target.sitting.map { request.address.backLink(to: "exams/\($0.exam.number)", "All learners") } ?? request.address.backLink())
             <div class="page-head"><h1>\(details.title)</h1>\(Markup.labCase(target.grade?.work?.labCase))</div>
             <div class="columns even">
               <div class="stack">
@@ -34,10 +37,11 @@ struct GradePage {
                   \(if: hasUnreleasedPoints, unreleased)\(platformRows)
                   <p class="buttons">\(links)</p>
                 </section>
-                \(otherWork)\(history)
+                \(otherWork)\(details.timeline == nil ? history : nil)
               </div>
-              \(if: canChange, "<div class=\"stack\">\(form)\((try? ExamTimeForm(target))?.markup)</div>")
+              \(if: request.labClass.ended == nil, "<div class=\"stack forms\">\((try? ExamTimeForm(target))?.markup)\(if: canChange, form)</div>")
             </div>
+            \(details.timeline?.markup)
             """)
     }
 
@@ -49,7 +53,7 @@ struct GradePage {
     private var unreleased: Markup {
         """
         <p class="dim" id="unreleased">The learner sees their grade without the written points and comments, until these are <a
-          href="\(url: request.address.questions(of: target.lab))">released</a>.</p>
+          href="\(url: request.address.questions(of: target.grade?.answers.first?.key.lab ?? target.lab))">released</a>.</p>
         """
     }
 
@@ -72,17 +76,18 @@ struct GradePage {
         let work: Markup? = target.grade?.work.map { work in
             switch work.source {
             case .attempt(let id):
-                "<a class=\"button\" href=\"\(url: address.work(of: person.id, lab: target.lab, attempt: id))\">Replay their work</a>"
+                "<a class=\"button\" href=\"\(url: address.work(of: person.id, lab: target.schedule.labs(in: target.lab)[0], attempt: id))\">Replay their work</a>"
             case .upload(let id): "<a class=\"button\" href=\"\(url: address.upload(id))\">See the upload</a>"
             }
         }
         let extend: String = address.path("extensions", [("person", String(person.id)), ("lab", target.lab)])
         let more: Markup = "<a class=\"button\" href=\"\(url: extend)\">Give an extension</a>"
-        return "\(work)\(answers)\(if: canChange && target.assignment.due != nil, more)"
+        return "\(work)\(answers)\(if: canChange && target.assignment.due != nil && !target.assignment.isExam, more)"
     }
 
     private var answers: [Markup] {
-        let best: Set<AnswerGrade.Key> = Set(target.grade?.work?.written.compactMap(\.answer?.key) ?? [])
+        let best: Set<AnswerGrade.Key> = Set(
+            (target.grade?.labGrades ?? []).flatMap { $0.work?.written.compactMap(\.answer?.key) ?? [] })
         return details.answers.map { question, answer -> Markup in
             let title =
                 "Written answer \(question.id)\(best.contains(answer.key) || !answer.hasPoints ? "" : " of another attempt")"
@@ -108,7 +113,7 @@ struct GradePage {
     }
 
     private func row(_ work: MemberAttempt, _ note: String, _ action: Action?) -> Markup {
-        let path: String = request.address.work(of: person.id, lab: target.lab, attempt: work.attempt.id)
+        let path: String = request.address.work(of: person.id, lab: work.attempt.header.lab, attempt: work.attempt.id)
         let form: Markup? = action.map {
             """
             <form method="post" action="\(url: target.path)">\(Decision.previewField)\(Markup.hidden("attempt", String(work.attempt.id)))

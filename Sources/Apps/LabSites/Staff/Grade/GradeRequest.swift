@@ -8,6 +8,7 @@ import Storage
 struct GradeRequest {
     let request: ClassRequest
     let member: Member
+    /// The id of a lab or an exam.
     let lab: String
     let schedule: Schedule
     let assignment: Assignment
@@ -22,20 +23,23 @@ struct GradeRequest {
     init(_ request: ClassRequest) throws {
         self.request = request
         member = try request.memberInPath()
-        lab = request.context.labID ?? ""
         let person = member.person
         (schedule, grader) = (try request.classes.schedule(of: request.labClass), try request.grader)
+        lab = schedule.column(of: request.context.labID ?? "")
         guard member.role == .learner else { throw SiteError(.notFound, "The work of staff is not graded.") }
-        guard let assignment = schedule.assignment(of: lab), assignment.isGraded else {
+        guard let assignment = schedule.rules(of: lab), schedule.hasGradedColumn(lab) else {
             throw SiteError(.notFound, "This lab is not graded in this class.")
         }
         self.assignment = assignment
-        work = try StoredWork(of: request.labClass.id, in: request.classes, people: [person.id], lab: lab)
-        grade = try grader.grades(for: work, in: schedule, now: request.now)[person.id]?[lab]
-        guard grade != nil || grader.lab(lab) != nil else { throw SiteError(.notFound, "This server has no such lab.") }
-        maximum = try grade?.maximum ?? grader.maximum(of: lab, in: schedule, now: request.now)
+        work = try StoredWork(of: lab, in: schedule, request.classes, people: [person.id])
+        grade = try grader.grade(of: person.id, column: lab, from: work, in: schedule, now: request.now)
+        guard grade != nil || assignment.isExam || grader.lab(lab) != nil else {
+            throw SiteError(.notFound, "This server has no such lab.")
+        }
+        maximum = try grade?.maximum ?? grader.maximum(ofColumn: lab, in: schedule, now: request.now)
     }
 
+    var sitting: ExamSitting? { schedule.exams[lab].map { ExamSitting($0, of: person.id, in: schedule) } }
     var person: Person { member.person }
     var path: String { request.address.grade(of: person.id, lab: lab) }
     var storedValues: StoredValues {

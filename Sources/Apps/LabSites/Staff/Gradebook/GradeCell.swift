@@ -28,7 +28,7 @@ struct GradeCell {
         let mark: Markup = "<b class=\"verified\" role=\"img\" aria-label=\"verified\">✓</b>"
         return """
             <a class="grade \(points >= grade.maximum ? "good" : "on")" href="\(url: path)">\(Points.text(points))</a>\
-            \(if: grade.work?.state == .verified && grade.override == nil, mark)
+            \(if: Set(grade.states) == [.verified] && grade.override == nil, mark)
             """
     }
 
@@ -36,7 +36,7 @@ struct GradeCell {
         var notes: [Markup] = hasExtension ? ["<span>extension</span>"] : []
         if isMissed { notes.append("<span>missed</span>") }
         guard let grade else { return notes }
-        if case .differs = grade.work?.state {
+        if grade.states.contains(where: { if case .differs = $0 { true } else { false } }) {
             notes.insert("<a class=\"error\" href=\"\(url: address.path("verify"))\">replay differs</a>", at: 0)
         }
         if grade.override?.share != nil { notes.append("<span>override</span>") }
@@ -51,16 +51,22 @@ struct GradeCell {
         if let work = grade.work, case .upload = work.source {
             notes.append("<span>\(work.isFromHome ? "from home" : "uploaded")</span>")
         }
-        if grade.work?.state == .changed { notes.append("<span>changed since verified</span>") }
-        return notes + grade.omissions.suffix(1).map(link)
+        if grade.states.contains(.changed) { notes.append("<span>changed since verified</span>") }
+        // Practice before an exam is no reason to look.
+        let omissions = grade.omissions.filter { if case .attempt(_, .beforeExam) = $0 { false } else { true } }
+        return notes + omissions.suffix(1).map(link)
     }
 
     private func link(to omission: LabGrade.Omission) -> Markup {
         switch omission {
-        case .attempt(let id, .modifiedCopy):
+        case .attempt(let id, .modifiedCopy) where grade?.parts.isEmpty ?? true:
             "<a href=\"\(url: address.work(of: person, lab: lab.id, attempt: id))\">modified lab not counted</a>"
         case .attempt: "<a href=\"\(url: path)#other-work\">other work not counted</a>"
         case .upload(let id): "<a href=\"\(url: address.upload(id))\">upload not counted</a>"
         }
     }
+}
+
+extension LabGrade {
+    fileprivate var states: [VerificationState] { labGrades.compactMap(\.work?.state) }
 }

@@ -33,8 +33,13 @@ struct GradeWarnings {
             "\(if: grades.differingAttempts > 0, replays)\(if: !uploadCounts.isEmpty, files)\(accounts)\(ungraded)\(unreleased)"
     }
 
+    /// The parts of an exam have its title.
+    private var labs: [(id: String, title: String)] {
+        grades.labs.flatMap { column in grades.schedule.labs(in: column.id).map { ($0, column.title) } }
+    }
+
     private var unreleased: Markup {
-        let texts = grades.labs.filter { grades.hasUnreleasedPoints(in: $0.id) }.map { lab -> Markup in
+        let texts = labs.filter { grades.hasUnreleasedPoints(in: $0.id) }.map { lab -> Markup in
             """
             \(lab.title): the written points are not released. They count here and in downloads, but not in
               what learners see or a learning platform receives. <a
@@ -45,8 +50,8 @@ struct GradeWarnings {
     }
 
     private var ungraded: Markup {
-        let texts = grades.labs.compactMap { lab -> Markup? in
-            let count = grades.rows.reduce(0) { $0 + ($1.grades[lab.id]?.ungradedAnswers ?? 0) }
+        let texts = labs.compactMap { lab -> Markup? in
+            let count = grades.labGrades(of: lab.id).reduce(0) { $0 + $1.ungradedAnswers }
             guard count > 0 else { return nil }
             return """
                 \(lab.title): \(counted(count, "written answer is", plural: "written answers are")) not graded yet. <a

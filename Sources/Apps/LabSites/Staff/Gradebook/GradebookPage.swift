@@ -40,7 +40,7 @@ struct GradebookPage {
 
     private var summary: String {
         guard !grades.rows.isEmpty else { return "" }
-        let work = grades.rows.flatMap { $0.grades.values.compactMap(\.work) }
+        let work = grades.rows.flatMap { $0.grades.values.flatMap(\.labGrades).compactMap(\.work) }
         let verified = work.count { $0.state == .verified }
         let learners = counted(grades.rows.count, "learner")
         return verified == 0 ? learners : "\(learners), \(verified) of \(counted(work.count, "grade")) verified"
@@ -71,7 +71,9 @@ struct GradebookPage {
             let cells = cells(of: grades.rows[index], for: people[index], in: labs, missed: missed[index])
             return "<tr>\(cells)\(total(of: gradebook.rows[index], in: gradebook))</tr>"
         }
-        let hasVerified = grades.rows.contains { $0.grades.values.contains { $0.work?.state == .verified } }
+        let hasVerified = grades.rows.contains {
+            $0.grades.values.flatMap(\.labGrades).contains { $0.work?.state == .verified }
+        }
         let mark: Markup =
             " <span aria-hidden=\"true\"><b class=\"done\">✓</b> marks a grade that a replay has verified.</span>"
         let hasMissed = missed.contains { !$0.isEmpty }
@@ -101,7 +103,9 @@ struct GradebookPage {
         -> Markup
     {
         let cells: [Markup] = labs.map { lab in
-            let hasExtension = grades.schedule.deadline(of: lab.id, for: person.id) ?? .min > lab.deadline ?? .max
+            let hasExtension =
+                grades.schedule.exams[lab.id] == nil
+                && grades.schedule.deadline(of: lab.id, for: person.id) ?? .min > lab.deadline ?? .max
             return GradeCell(
                 grade: row.grades[lab.id], person: person.id, lab: lab, hasExtension: hasExtension,
                 isMissed: missed.contains(lab.id), address: address

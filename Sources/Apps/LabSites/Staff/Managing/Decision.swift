@@ -102,7 +102,8 @@ struct Decision {
         if fields[Self.digestField].map({ $0 == digest }) ?? (fields.isConfirmed || !needsConfirmation) { return }
 
         let notices: [Markup] = warnings.map { "<p class=\"notice\">\($0)</p>" }
-        let table = GradeChangeTable(differences: differences, catalogue: request.catalogue)
+        let schedule = try request.classes.schedule(of: request.labClass)
+        let table = GradeChangeTable(differences: differences) { request.catalogue.title(of: $0, in: schedule) }
         let changes: Markup =
             "<p>\(table.summary) Nothing has been saved yet.</p><div class=\"differences\">\(table.markup)</div>"
         // Beside a warning, this would read as a promise that nothing is lost.

@@ -1,14 +1,13 @@
 import Classroom
 import Grading
-import LabHosting
 import LabServer
 import LabViews
 
 /// Grades before and after a change. Those that are lowered come first.
 struct GradeChangeTable {
     let differences: [GradeDifference]
-    /// Nil to leave out the column of labs.
-    var catalogue: Catalogue?
+    /// The title of a lab or an exam; nil to leave out that column.
+    var title: ((String) -> String)?
 
     static let maxRows = 500
 
@@ -24,7 +23,7 @@ struct GradeChangeTable {
 
     var markup: Markup {
         let head: Markup = """
-            <th scope="col">Learner</th>\(if: catalogue != nil, "<th scope=\"col\">Lab</th>")
+            <th scope="col">Learner</th>\(if: title != nil, "<th scope=\"col\">Lab</th>")
             <th scope="col" class="number">Before</th><th scope="col" class="number">After</th>
             """
         let rows: [Markup] = GradeDifference.Direction.allCases.flatMap(all).prefix(Self.maxRows).map(row)
@@ -37,7 +36,7 @@ struct GradeChangeTable {
     private func row(_ difference: GradeDifference) -> Markup {
         let style: String = difference.direction == .lowered ? "bad" : difference.direction == .raised ? "good" : ""
         let change: GradeChange = difference.change
-        let lab: Markup? = catalogue.map { "<td>\($0.title(ofLab: change.lab))</td>" }
+        let lab: Markup? = title.map { "<td>\($0(change.lab))</td>" }
         return """
             <tr><th scope="row"><bdi>\(difference.name)</bdi></th>\(lab)
               <td class="number time">\(change.old)</td>

@@ -45,7 +45,9 @@ struct ManagingRoutes: Sendable {
             try LabsForm(request: ClassRequest($0)).perform()
         }
         add("\(base)/labs/:topic/:name", to: router, for: .instructor) {
-            try RulesPage(request: ClassRequest($0), form: RulesForm(ClassRequest($0))).html(notice: $1)
+            let form = try RulesForm(ClassRequest($0))
+            if let exam = form.examForm { return ExamFormPage(exam).html(notice: $1) }
+            return try RulesPage(request: ClassRequest($0), form: form).html(notice: $1)
         } form: {
             var form = try RulesForm(ClassRequest($0))
             return try form.perform()
@@ -55,7 +57,8 @@ struct ManagingRoutes: Sendable {
         } form: {
             try BulkRulesForm(ClassRequest($0)).perform()
         }
-        add(GradeRequest.route, to: router, for: .assistant, formFor: .instructor) {
+        addExams(to: router)
+        add(GradeRequest.route, to: router, for: .assistant) {
             let target = try GradeRequest(ClassRequest($0))
             return GradePage(target: target, details: try GradeDetails(target)).html(notice: $1)
         } form: {
@@ -84,6 +87,31 @@ struct ManagingRoutes: Sendable {
         }
         router.get("\(base)/people/:person/export", for: .instructor) { _, context in
             try await run(context) { try PersonForm(ClassRequest($0)).export() }
+        }
+    }
+
+    private func addExams(to router: SiteRouter) {
+        add("\(ClassAddress.route)/\(ExamRequest.newPart)", to: router, for: .instructor) {
+            try ExamFormPage(ExamForm(newIn: ClassRequest($0))).html(notice: $1)
+        } form: {
+            try ExamForm(newIn: ClassRequest($0)).perform()
+        }
+        add("\(ExamRequest.route)/\(ExamRequest.rulesPart)", to: router, for: .instructor) {
+            try ExamFormPage(ExamForm(ExamRequest(ClassRequest($0)))).html(notice: $1)
+        } form: {
+            try ExamForm(ExamRequest(ClassRequest($0))).perform()
+        }
+        add(ExamRequest.route, to: router, for: .assistant) {
+            try ExamRoomPage(ExamRequest(ClassRequest($0))).html(notice: $1)
+        } form: {
+            try ExamRoomForm(target: ExamRequest(ClassRequest($0))).perform()
+        }
+        let code = "\(ExamRequest.route)/\(ClassAddress.startCodePart)"
+        router.get(code, for: .assistant, skipping: .hiddenNames) { _, context in
+            try await run(context) { .page(try StartCodePage(target: ExamRequest(ClassRequest($0))).html) }
+        }
+        router.post(code, for: .assistant) { _, context in
+            try await run(context) { try ExamRoomForm(target: ExamRequest(ClassRequest($0))).replaceCode() }
         }
     }
 

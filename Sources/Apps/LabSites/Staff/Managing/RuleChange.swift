@@ -32,17 +32,22 @@ struct RuleChange {
     {
         var schedule = schedule
         schedule.keepPlatformExtensions(of: old)
-        let exposures: [String] = try ExamExposure(request: request, old: old, new: schedule).warnings()
+        let exams = ExamChanges(request: request, old: old, new: schedule)
         let decision = Decision(
             request: request, reason: reason, path: path, tab: tab, back: back, people: people, question: question,
-            warnings: warnings + exposures)
+            warnings: try warnings + exams.warnings + exams.checkOtherClasses())
         return try decision.make {
             if schedule != old { try request.classes.save(schedule, replacing: old) }
+            try request.classes.add(
+                exams.events(reason: reason), by: request.visitor.id, in: request.labClass.id, clock: request.now)
             try more()
         } precondition: {
             let stored: Schedule = try request.classes.schedule(of: request.labClass)
             for lab in old.labs.union(schedule.labs) where old.assignments[lab] != schedule.assignments[lab] {
                 guard stored.assignments[lab] == old.assignments[lab] else { throw StaleForm() }
+            }
+            for (person, times) in schedule.examTimes where times != old.examTimes[person] {
+                guard stored.examTimes[person] == old.examTimes[person] else { throw StaleForm() }
             }
         }
     }

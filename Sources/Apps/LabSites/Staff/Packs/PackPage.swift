@@ -111,7 +111,7 @@ struct PackPage {
             "It passed lint\(report.tests > 0 ? " and \(counted(report.tests, "test"))" : "")\(warnings).",
             isChosen
                 ? "Learners can start now."
-                : "Learners cannot see its new labs until you assign them. For an exam, set its rules first.",
+                : "Learners cannot see its new labs until you assign them. For an exam, press New exam under Assignments.",
         ]
         if !others.isEmpty { facts.append("Work on earlier versions is kept.") }
         let dropped: [String] = (others.first?.report?.labs ?? []).filter { !report.labs.contains($0) }

@@ -3,14 +3,14 @@ import LabLibrary
 
 /// The parts of the benchmark `serve`.
 package enum ServePart: String, CaseIterable, Sendable {
-    case lesson, solving, pages, costs, noisy, tries, incidents, typing, capacity, paced, room
+    case lesson, solving, pages, costs, noisy, tries, incidents, typing, exam, capacity, paced, room
     case stores, moving, campus, database
     /// `costs` without the memory, which takes most of its time.
     case cpu
 
     /// These take about twenty minutes.
     package static let withoutDatabase: [ServePart] = [
-        .lesson, .solving, .pages, .costs, .noisy, .tries, .incidents, .typing, .capacity, .paced, .room,
+        .lesson, .solving, .pages, .costs, .noisy, .tries, .incidents, .typing, .exam, .capacity, .paced, .room,
     ]
     package static let withDatabase: [ServePart] = [.stores, .moving, .campus, .database]
 
@@ -65,6 +65,7 @@ extension Benchmark {
         case .tries: try BenchStore.with { try TryCost(program: setup.program, store: $0).results }
         case .incidents: try BenchStore.with { try IncidentCost(program: setup.program, store: $0).results }
         case .typing: [try BenchStore.with { try TypingClass.result(setup, store: $0) }]
+        case .exam: [try BenchStore.with { try ExamStart.result(setup, store: $0) }]
         case .paced: try BenchStore.with { try PacedLesson.results(setup, store: $0) }
         case .room: try BenchStore.with { try Room.results(setup, store: $0) }
         case .stores: try setup.comparedStores()

@@ -22,7 +22,7 @@ final class ServeClient: @unchecked Sendable {
     private var rest: [UInt8] = []
     /// Whether to ask for gzip, as browsers do. Bodies then stay compressed.
     var acceptsGzip = false
-    /// Whether requests come from a page's script. An exam can only be started without one.
+    /// Whether requests come from a page's script.
     var usesScripts = true
 
     init(port: Int) throws {

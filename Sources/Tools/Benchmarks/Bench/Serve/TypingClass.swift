@@ -1,6 +1,6 @@
-import Classroom
 import Foundation
 import LabEngine
+import LabLibrary
 import Storage
 import SystemIO
 
@@ -65,16 +65,14 @@ enum TypingClass {
         -> [(token: String, url: String)]
     {
         let problem = PlainError("The benchmarked server does not save drafts of written answers.")
-        guard let labClass = server.labClass else { throw problem }
-        var exam = Assignment(due: WallTime.now() + 7_200)
-        (exam.isExam, exam.opens, exam.maxAttempts, exam.minutes, exam.solutions) = (true, 0, 1, 60, .withheld)
-        try ClassStore(store.open()).assign([lab: exam], to: labClass)
+        let essay = try PlayableLab.edition(LabSearchPath(from: store.folder).texts(of: lab)).lab
+        let exam = try ExamStart.setExam(of: [essay], code: nil, at: server, store: store)
         let client = try ServeClient(port: server.port)
         client.usesScripts = false
         return try (0..<count).map { number in
             client.signOut()
             let token: String = try client.join("learner \(number)")
-            _ = try client.post(path, [("do", "start")])
+            _ = try client.post(exam, [])
             let page = String(decoding: try client.page(path).body, as: UTF8.self)
             guard let url = page.split(separator: "\"").first(where: { $0.hasPrefix("\(path)/draft?") }) else {
                 throw problem

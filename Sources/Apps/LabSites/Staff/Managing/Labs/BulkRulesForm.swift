@@ -1,5 +1,4 @@
 import Classroom
-import Grading
 import HTTPTypes
 import Hummingbird
 import LabFormat
@@ -12,11 +11,10 @@ import Wording
 /// Sets the rules of several labs at once, after a preview. An empty field leaves that rule of each lab as it is.
 struct BulkRulesForm {
     enum Field: String {
-        case preset, opens, due, interval, move
+        case preset, opens, due, interval, move, exam
         case maxPoints = "max-points"
         case latePercent = "late-percent"
         case lateDays = "late-days"
-        case startCode = "start-code"
     }
 
     static let daysRange = 1...365
@@ -34,7 +32,6 @@ struct BulkRulesForm {
     private let maxPoints: Double?
     private let latePercent: Int?
     private let lateDays: Int?
-    private let needsCode: Bool
 
     static func positionField(ofLab lab: String) -> String { "position-\(lab)" }
 
@@ -48,7 +45,6 @@ struct BulkRulesForm {
         maxPoints = try request.fields[Field.maxPoints.rawValue].flatMap(Self.points)
         latePercent = try request.number(Field.latePercent.rawValue, in: 0...100, subject: "The credit for late work")
         lateDays = try request.number(Field.lateDays.rawValue, in: Self.daysRange, subject: "The number of late days")
-        needsCode = request.fields[Field.startCode.rawValue] != nil
         if interval != nil, opens == nil, due == nil { throw SiteError(.badRequest, "An interval needs a first date.") }
         if move != nil, opens != nil || due != nil {
             throw SiteError(.badRequest, "Either move the dates, or enter new ones.")
@@ -65,20 +61,15 @@ struct BulkRulesForm {
     func perform() throws -> Response {
         let labs = try tickedLabs()
         var change = try RuleChange(request)
-        var codes: [[Int64?]: JoinCode] = [:]
         for (lab, position) in labs {
             let old = change.old.rules(for: lab, courses: request.catalogue.courses)
-            var rules = try changed(old, of: lab, at: position)
-            if needsCode {
-                let window = [rules.opens, rules.due]
-                rules.startCode = codes[window] ?? rules.startCode ?? change.old.startCode(for: rules)
-                codes[window] = rules.startCode
-            }
+            guard !old.isExam else { throw SiteError(.conflict, "\(title(of: lab.id)) is part of an exam.") }
+            let rules = try changed(old, of: lab, at: position)
             try check(rules, of: lab)
             change.schedule.assignments[lab.id] = rules
         }
-        let ids = labs.map(\.lab.id)
-        try refuseExamsWithWork(among: ids, in: change)
+        let ids = labs.map(\.lab.id) + (try moveExams(in: &change.schedule))
+        guard !ids.isEmpty else { throw SiteError(.badRequest, "Tick at least one lab.") }
 
         let table = PlanTable(labs: ids, schedule: change.schedule, request: request)
         change.question = Decision.Question(
@@ -102,7 +93,6 @@ struct BulkRulesForm {
                 Self.positionField(ofLab: id), in: Self.positionsRange, subject: "The position of \(title(of: id))")
             labs.append((lab, typed ?? (labs.last?.position ?? 0) + 1))
         }
-        guard !labs.isEmpty else { throw SiteError(.badRequest, "Tick at least one lab.") }
         return labs.sorted { $0.position < $1.position }
     }
 
@@ -155,17 +145,21 @@ struct BulkRulesForm {
         }
     }
 
-    /// Only work that is started under exam conditions counts in an exam, so those grades would be lost.
-    private func refuseExamsWithWork(among labs: [String], in change: RuleChange) throws {
-        let newExams = labs.filter { preset == .exam && !(change.old.assignments[$0]?.isExam ?? false) }
-        guard !newExams.isEmpty else { return }
-        let graded = try request.grader.grades(of: request.labClass).labs.filter(\.hasWork).map(\.id)
-        let titles = newExams.filter(graded.contains).map(title)
-        guard !titles.isEmpty else { return }
-        throw SiteError(
-            .conflict,
-            "Learners have graded work in \(listed(titles)), which would not count in an exam. "
-                + "Choose other labs, or give up those grades by setting the Practice preset first.")
+    /// Returns the ids of the ticked exams. The other fields do not apply to them.
+    private func moveExams(in schedule: inout Schedule) throws -> [String] {
+        let exams = schedule.orderedExams.map(\.id).filter(request.fields.all(Field.exam.rawValue).contains)
+        for exam in exams {
+            guard let move else { throw SiteError(.badRequest, "This form can only move an exam by a number of days.") }
+            let title = request.catalogue.title(of: exam, in: schedule)
+            try schedule.changeRules(of: exam) { rules in
+                rules.followsPlatform = false
+                guard let problem = rules.moveDates(days: move, in: request.dates, now: request.now).values.min() else {
+                    return
+                }
+                throw SiteError(.badRequest, "\u{201C}\(title)\u{201D}: \(problem)")
+            }
+        }
+        return exams
     }
 
     private func title(of lab: String) -> String { "\u{201C}\(request.catalogue.title(ofLab: lab))\u{201D}" }

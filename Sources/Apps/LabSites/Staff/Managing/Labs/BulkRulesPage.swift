@@ -17,7 +17,7 @@ struct BulkRulesPage {
     init(_ request: ClassRequest) throws {
         self.request = request
         schedule = try request.classes.schedule(of: request.labClass)
-        groups = LabGroup.all(in: request.catalogue)
+        groups = LabGroup.all(in: request.catalogue, outsideExamsOf: schedule)
     }
 
     func html(notice: Notice?) -> String {
@@ -27,7 +27,7 @@ struct BulkRulesPage {
             <div class="page-head"><a class="crumb" href="\(url: request.address.path("labs"))">Assignments</a>
               <h1>\(Self.title)</h1></div>
             <form class="columns even" id="bulk-rules" method="post" action="\(url: request.address.path(ClassAddress.bulkRulesPart))">
-              <div class="stack">\(groups.compactMap(section))</div>
+              <div class="stack">\(exams)\(groups.compactMap(section))</div>
               <section class="card box roomy"><fieldset class="whole-form"\(request.disabledAfterEnd)>
                 <h2>Rules</h2>
                 <p class="dim">An empty field leaves that rule as it is. Times are in \(request.labClass.timeZone).</p>
@@ -36,6 +36,22 @@ struct BulkRulesPage {
               </fieldset></section>
             </form>
             """)
+    }
+
+    private var exams: Markup? {
+        let rows = schedule.orderedExams.map { exam -> Markup in
+            let isTicked = request.fields.all(Field.exam.rawValue).contains(exam.id)
+            return """
+                <li><label class="choice"><input type="checkbox" name="\(Field.exam.rawValue)" value="\(exam.id)"\(if: isTicked, " checked")><bdi
+                  >\(request.catalogue.title(of: exam.id, in: schedule))</bdi></label>
+                  <span class="dim">\(schedule.rules(of: exam.id)?.opens.map(request.dates.text) ?? "")</span></li>
+                """
+        }
+        guard !rows.isEmpty else { return nil }
+        return """
+            <section class="card lab-group"><div class="group-head"><h2>Exams</h2><span class="dim">can only be moved</span></div>
+              <ul role="list">\(rows)</ul></section>
+            """
     }
 
     /// A lab that is in several courses is listed in the first.
@@ -68,49 +84,39 @@ struct BulkRulesPage {
             .option($0.title, value: $0.rawValue, isSelected: $0.rawValue == chosen)
         }
         let days = BulkRulesForm.daysRange
-        let needsCode = request.fields[Field.startCode.rawValue] != nil
         return [
-            rule(
+            .rule(
                 "Preset",
                 """
                 <select name="\(Field.preset.rawValue)" aria-label="Preset"><option value="">Unchanged</option>\(presets)</select>
                 """),
-            rule("Opens", date(.opens, label: "Opens")),
-            rule("Due", date(.due, label: "Due")),
-            rule(
+            .rule("Opens", date(.opens, label: "Opens")),
+            .rule("Due", date(.due, label: "Due")),
+            .rule(
                 "Interval",
                 """
                 \(number(Field.interval.rawValue, in: days, label: "Interval in days"))<span class="dim">days</span>
                 <p class="dim">Position 1 gets the dates above, and each further position is this much later.
                   Without an interval, all labs get the same dates.</p>
                 """),
-            rule(
+            .rule(
                 "Or move by",
                 """
                 \(number(Field.move.rawValue, in: BulkRulesForm.moveRange, label: "Days to move the dates by"))<span class="dim">days</span>
                 """),
-            rule(
+            .rule(
                 "Worth",
                 """
                 <input type="number" step="any" name="\(Field.maxPoints.rawValue)" aria-label="Worth in points"
                   value="\(request.fields[Field.maxPoints.rawValue] ?? "")"><span class="dim">points</span>
                 """),
-            rule(
+            .rule(
                 "Late work",
                 """
                 \(number(Field.latePercent.rawValue, in: 0...100, label: "Late credit in percent"))<span class="dim">% for</span>
                 \(number(Field.lateDays.rawValue, in: days, label: "Late days"))<span class="dim">days</span>
                 """),
-            rule(
-                "Start code",
-                """
-                <label class="choice"><input type="checkbox" name="\(Field.startCode.rawValue)"\(if: needsCode, " checked")>Required to start the exam</label>
-                """),
         ]
-    }
-
-    private func rule(_ label: String, _ content: Markup) -> Markup {
-        "<div class=\"rule\"><span>\(label)</span><div>\(content)</div></div>"
     }
 
     private func date(_ field: Field, label: String) -> Markup {

@@ -40,21 +40,11 @@ struct ExtensionsForm {
         guard people.count == chosen.count else { throw SiteError(.notFound, "This person is not in the class.") }
         let lab: String = request.fields["lab"] ?? ""
         var change = try RuleChange(request)
-        let deadlines = change.schedule.deadlines.filter { lab.isEmpty || $0.key == lab }
+        let deadlines = change.schedule.homeworkDeadlines.filter { lab.isEmpty || $0.key == lab }
         guard !deadlines.isEmpty else { throw SiteError(.badRequest, "Choose a lab that has a due date.") }
         let dates: [String: Int64] = try extended(deadlines)
         for person in people { change.schedule.extensions[person, default: [:]].merge(dates) { _, new in new } }
         change.people = people
-        for lab in dates.keys.sorted() where change.old.assignments[lab]?.minutes != nil {
-            guard
-                try request.classes.attempts(in: classID, lab: lab, people: people).contains(where: {
-                    $0.origin == .exam
-                })
-            else { continue }
-            change.warnings.append(
-                "An extension does not add to the time limit of those who have started \u{201C}\(request.catalogue.title(ofLab: lab))\u{201D}. "
-                    + "To give them more minutes or a retake, click their grade in the gradebook.")
-        }
         return try change.save(reason: "Extension given", from: path, on: .labs)
             ?? .seeOther(path, notice: Change.extended)
     }

@@ -20,7 +20,7 @@ struct ExtensionsPage {
         let labs = request.address.path("labs")
         let table = ExtensionTable(request, schedule: schedule).markup(of: learners, showsNames: true)
         let reason: Markup =
-            if schedule.deadlines.isEmpty {
+            if schedule.homeworkDeadlines.isEmpty {
                 "No lab has a due date to extend. <a href=\"\(url: labs)\">Set due dates</a>"
             } else if learners.isEmpty {
                 "Nobody has joined yet."
@@ -28,7 +28,7 @@ struct ExtensionsPage {
                 "Nobody has an extension."
             }
         var body: Markup = table ?? "<p class=\"card empty\">\(reason)</p>"
-        if !schedule.deadlines.isEmpty && !learners.isEmpty && request.labClass.ended == nil {
+        if !schedule.homeworkDeadlines.isEmpty && !learners.isEmpty && request.labClass.ended == nil {
             body = "<div class=\"columns\">\(body)\(form)</div>"
         }
         return request.frame(.labs).page(
@@ -42,7 +42,8 @@ struct ExtensionsPage {
     private var form: Markup {
         let fields: FormFields = request.fields
         let dates = request.dates
-        let labs: [Markup] = schedule.deadlines.sorted { ($0.value, $0.key) < ($1.value, $1.key) }.map { lab, due in
+        let labs: [Markup] = schedule.homeworkDeadlines.sorted { ($0.value, $0.key) < ($1.value, $1.key) }.map {
+            lab, due in
             let title = "\(request.catalogue.title(ofLab: lab)) (\(dates.text(due)))"
             return .option(title, value: lab, isSelected: fields["lab"] == lab)
         }
@@ -53,7 +54,7 @@ struct ExtensionsPage {
               \(Decision.previewField)\(ExtensionsForm.storedValues(schedule).markup())
               <fieldset><legend>Learners</legend><div class="picker">\(people)</div></fieldset>
               <label class="field"><span>Lab</span>
-                <select name="lab">\(Markup.option("All labs with a due date", value: ""))\(labs)</select>
+                <select name="lab">\(Markup.option("All homework with a due date", value: ""))\(labs)</select>
               </label>
               <label class="field"><span>Extra days</span>
                 <input type="number" name="days" value="\(fields["days"] ?? "")" min="1" max="\(ExtensionsForm.maxDays)">

@@ -21,6 +21,15 @@ struct LabGroup {
         }
     }
 
+    /// Without the parts of exams.
+    static func all(in catalogue: Catalogue, outsideExamsOf schedule: Schedule) -> [LabGroup] {
+        all(in: catalogue).compactMap { group in
+            let labs = group.labs.filter { schedule.assignments[$0]?.exam == nil }
+            return labs.isEmpty
+                ? nil : LabGroup(field: group.field, course: group.course, title: group.title, labs: labs)
+        }
+    }
+
     static func field(ofLab lab: String) -> String { "due-\(lab)" }
 
     /// The field with the course through which a lab is assigned. Only a lab that is in several courses has one.

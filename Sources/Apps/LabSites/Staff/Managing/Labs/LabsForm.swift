@@ -17,7 +17,8 @@ struct LabsForm {
     static func storedValues(_ schedule: Schedule, _ request: ClassRequest) -> StoredValues {
         let dates: ClassDate = request.dates
         return StoredValues(
-            request.catalogue.orderedLabs.filter(schedule.contains).flatMap { lab -> [(String, String?)] in
+            request.catalogue.orderedLabs.filter { schedule.assignment(of: $0).map { !$0.isExam } ?? false }.flatMap {
+                lab -> [(String, String?)] in
                 [("lab", lab), (LabGroup.field(ofLab: lab), schedule.assignments[lab]?.due.map(dates.fieldValue))]
             })
     }
@@ -28,9 +29,9 @@ struct LabsForm {
         let stored: StoredValues = Self.storedValues(change.old, self.request)
         let request: ClassRequest = self.request.with(try stored.merged(into: self.request.fields, checkboxes: "lab"))
         let catalogue: Catalogue = request.catalogue
-        let deadlines: [String: Int64] = change.schedule.deadlines
+        let deadlines: [String: Int64] = change.schedule.homeworkDeadlines
         let ticked = Set(request.fields.all("lab"))
-        let groups = LabGroup.all(in: catalogue)
+        let groups = LabGroup.all(in: catalogue, outsideExamsOf: change.old)
         var labs: [String: Int64?] = [:]
         var owners: [String: LabGroup] = [:]
         for lab in catalogue.orderedLabs {
@@ -58,7 +59,7 @@ struct LabsForm {
             }
         }
         // The form does not show a lab whose file has errors at the moment, or whose pack has been removed.
-        for (id, lab) in catalogue.labs {
+        for (id, lab) in catalogue.labs where change.old.assignments[id]?.exam == nil {
             change.schedule.assignments[id] = try labs[id].map { try assignment(of: lab, due: $0, in: change.schedule) }
             guard let owner = owners[id] else { continue }
             change.schedule.assignments[id]?.course =

@@ -19,14 +19,14 @@ struct LabsPage {
     init(_ request: ClassRequest) throws {
         self.request = request
         schedule = try request.classes.schedule(of: request.labClass)
-        groups = LabGroup.all(in: request.catalogue)
+        groups = LabGroup.all(in: request.catalogue, outsideExamsOf: schedule)
         packs = try PackList(request)
         sent = request.fields["do"] == LabsForm.Action.save.rawValue ? request.fields : nil
     }
 
     func html(notice: Notice?) -> String {
         let labs = request.catalogue.orderedLabs.filter {
-            request.catalogue.labs[$0]?.isPuzzle != true || schedule.contains($0)
+            schedule.assignments[$0].map { !$0.isExam } ?? (request.catalogue.labs[$0]?.isPuzzle != true)
         }
         let extensions: Int = schedule.extensions.values.reduce(0) { $0 + $1.count }
         let selection = "\(labs.count(where: schedule.contains)) of \(counted(labs.count, "lab"))"
@@ -46,13 +46,29 @@ struct LabsPage {
             """
             <div class="page-head"><h1>Assignments</h1><p class="dim">\(selection)</p>
               <p class="buttons"><a class="button" href="\(url: request.address.path(ClassAddress.bulkRulesPart))">Set rules for several labs</a>
+                <a class="button" href="\(url: request.address.path(ExamRequest.newPart))">New exam</a>
                 <a class="button" href="\(url: request.address.path("extensions"))">
                 Extensions\(if: extensions > 0, " (\(extensions))")</a></p>
             </div>
             \(TimeZoneChoice.offer(for: request.labClass, on: .labs))
-            \(packs.markup)
+            \(exams)\(packs.markup)
             \(labs.isEmpty ? "<p class=\"card empty\">This server has no labs.</p>" : form)
             """)
+    }
+
+    private var exams: Markup? {
+        let rows = schedule.orderedExams.map { exam -> Markup in
+            let title = request.catalogue.title(of: exam.id, in: schedule)
+            let labs = schedule.labs(in: exam.id).map(request.catalogue.title(ofLab:))
+            return """
+                <li><span><a href="\(url: request.address.exam(exam))"><bdi>\(title)</bdi></a> <span class="dim">\(listed(labs))</span></span>
+                  <span class="dim">\(schedule.rules(of: exam.id)?.opens.map(request.dates.text) ?? "")</span>
+                  <a class="rules-link" href="\(url: request.address.exam(exam, ExamRequest.rulesPart))" aria-label="Edit \(title)">Edit</a></li>
+                """
+        }
+        guard !rows.isEmpty else { return nil }
+        return
+            "<section class=\"card lab-group\" id=\"exams\"><div class=\"group-head\"><h2>Exams</h2></div><ul role=\"list\">\(rows)</ul></section>"
     }
 
     private func table(_ group: LabGroup) -> Markup {
@@ -97,15 +113,13 @@ struct LabsPage {
             isHidden
             ? "<span class=\"tag\">hidden</span>" : isModified ? "<span class=\"tag\">modified rules</span>" : nil
         let link = rules.map { "\($0.preset.title) rules" } ?? "Rules"
-        let code: Markup =
-            "<a class=\"tag on\" href=\"\(url: request.address.startCode(of: id))\" aria-label=\"Start code of \(title)\">Start code</a>"
         let name = LabGroup.field(ofLab: id)
         let isTicked: Bool = sent?.all("lab").contains(id) ?? schedule.contains(id)
         let value: String = sent?[name] ?? schedule.deadlines[id].map(request.dates.fieldValue) ?? ""
         return """
             <li data-lab="\(id)" data-minutes="\(request.catalogue.labs[id]?.minutes ?? 0)"\(if: request.catalogue.labs[id]?.isPuzzle == true, " data-puzzle")>
               <label class="choice"><input type="checkbox" name="lab" value="\(id)"\(if: isTicked, " checked")>\(title)</label>
-              \(if: groups.listing(id).count > 1, course)\(if: rules?.startCode != nil, code)\(tag)<span class="dim">\(facts)</span>
+              \(if: groups.listing(id).count > 1, course)\(tag)<span class="dim">\(facts)</span>
               \(DeadlineField.markup(name: name, value: value, label: "Due date of \(title)"))
               <a class="rules-link" href="\(url: request.address.rules(of: id))" aria-label="\(link) of \(title)">\(link)</a>
               <p class="about dim">\(request.catalogue.labs[id].map { ListedLab(linking: $0).description })

@@ -20,17 +20,14 @@ struct PlanTable {
     }
 
     private func row(_ lab: String) -> Markup? {
-        guard let rules = schedule.assignments[lab] else { return nil }
+        guard let rules = schedule.rules(of: lab) else { return nil }
         let dates = request.dates
-        let terms = [
-            rules.preset.title, rules.maxPoints.map(Points.counted), rules.minutes.map { "\($0) min" },
-            rules.startCode.map { _ in "start code" },
-        ]
+        let terms = rules.isExam ? ["Exam"] : [rules.preset.title, rules.maxPoints.map(Points.counted)]
         let late = rules.closes.flatMap {
             rules.latePercent > 0 ? "\(rules.latePercent)% until \(dates.text($0))" : nil
         }
         return """
-            <tr><th scope="row">\(request.catalogue.title(ofLab: lab))</th>
+            <tr><th scope="row">\(request.catalogue.title(of: lab, in: schedule))</th>
               <td>\(terms.compactMap(\.self).joined(separator: ", "))</td>
               <td class="time">\(rules.opens.map(dates.text) ?? "at once")</td>
               <td class="time">\(rules.due.map(dates.text) ?? "no due date")</td>
@@ -39,9 +36,7 @@ struct PlanTable {
     }
 
     private func locks(of lab: String, _ rules: Assignment) -> String {
-        if rules.isExam, rules.solutions == .withheld {
-            return "The lab outside the exam, even for practice, until you release its solutions."
-        }
+        if rules.isExam { return "Its labs, outside the exam." }
         var locks: [String] = []
         if request.now < rules.opens ?? .min { locks.append("The lab, until it opens.") }
         if let until = schedule.solutionsWithheldUntil(for: lab), request.now <= until {

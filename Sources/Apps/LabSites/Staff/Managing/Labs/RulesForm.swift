@@ -29,8 +29,6 @@ struct RulesForm {
     private(set) var unreadable: [Assignment.Field: String] = [:]
     private var change: RuleChange
     private let stored: Assignment
-    /// See `ExamExposure.outsideAccess`.
-    let outsideAccess: String?
 
     /// Starts with the stored rules.
     init(_ request: ClassRequest) throws {
@@ -39,11 +37,14 @@ struct RulesForm {
         }
         (self.request, self.lab, change) = (request, lab, try RuleChange(request))
         rules = change.schedule.rules(for: lab, courses: request.catalogue.courses)
-        (stored, outsideAccess) = (rules, try ExamExposure.outsideAccess(to: lab.id, request))
+        stored = rules
     }
 
     var path: String { request.address.rules(of: lab.id) }
-    var hasStoredCode: Bool { stored.startCode != nil }
+    /// It takes the place of this form if the lab is part of an exam.
+    var examForm: ExamForm? {
+        stored.exam.map { ExamForm(request: request, schedule: change.old, stored: change.old.exams[$0]) }
+    }
     var isAssigned: Bool { change.schedule.contains(lab.id) }
 
     /// The class's schedule with the rules that the form shows.
@@ -68,13 +69,12 @@ struct RulesForm {
         let texts: [(Assignment.Field, String?)] = [
             (.opens, stored.opens.map(dates.fieldValue)), (.due, stored.due.map(dates.fieldValue)),
             (.closes, stored.closes.map(dates.fieldValue)), (.latePercent, String(stored.latePercent)),
-            (.attempts, stored.maxAttempts?.description), (.minutes, stored.minutes?.description),
+            (.attempts, stored.maxAttempts?.description),
             (.maxPoints, stored.maxPoints.map { Points.text($0) }),
         ]
         let follows: Bool = stored.followsPlatform && RulesPage.offersPlatformDate(stored, in: change.old, lab: lab.id)
         let boxes: [(String, Bool)] = [
-            ("graded", stored.isGraded), ("exam", stored.isExam), ("hints", stored.hasHints), ("platform-due", follows),
-            (Assignment.Field.startCode.rawValue, stored.startCode != nil),
+            ("graded", stored.isGraded), ("hints", stored.hasHints), ("platform-due", follows),
         ]
         var values: [(String, String?)] = texts.map { ($0.rawValue, $1) }
         values += boxes.map { ($0, $1 ? "on" : nil) }
@@ -84,6 +84,8 @@ struct RulesForm {
     }
 
     mutating func perform() throws -> Response {
+        // The lab may have been added to an exam since the page was loaded.
+        guard !stored.isExam else { throw StaleForm() }
         request = request.with(
             try values(of: mergeBase).merged(into: request.fields, checkboxes: Assignment.Field.modes.rawValue))
         read()
@@ -104,12 +106,6 @@ struct RulesForm {
         }
         // An empty field stands for the points that the lab has now.
         if rules.maxPoints == nil, case let points = rules.maximum(for: lab), points > 0 { rules.maxPoints = points }
-        if stored.minutes != nil, rules.minutes == stored.minutes,
-            rules.maxAttempts ?? .max > stored.maxAttempts ?? .max
-        {
-            change.warnings.append(
-                "All attempts share one time limit. To give somebody a retake, click their grade in the gradebook.")
-        }
         change.schedule = schedule
         return try change.save(reason: "Rules changed", from: path, on: .labs) ?? .seeOther(path, notice: Change.rules)
     }
@@ -128,7 +124,7 @@ struct RulesForm {
 
     private mutating func read() {
         let fields: FormFields = request.fields
-        (rules.isGraded, rules.isExam) = (fields["graded"] != nil, fields["exam"] != nil)
+        rules.isGraded = fields["graded"] != nil
         rules.hasHints = fields["hints"] != nil
         rules.solutions = fields["solutions"].flatMap(Assignment.Solutions.init) ?? stored.solutions
         let written = fields[WrittenPoints.field].flatMap(WrittenPoints.init(rawValue:)) ?? WrittenPoints(stored)
@@ -140,15 +136,12 @@ struct RulesForm {
         rules.closes = date(.closes, was: stored.closes)
         rules.latePercent = value(.latePercent, "a whole number") { Int($0) } ?? 0
         rules.maxAttempts = value(.attempts, "a whole number") { Int($0) }
-        rules.minutes = value(.minutes, "a whole number") { Int($0) }
         rules.maxPoints = value(.maxPoints, "a number") { Points.value($0).map(Points.rounded) }
         let isOffered: Bool = RulesPage.offersPlatformDate(stored, in: change.schedule, lab: lab.id)
         let isWanted: Bool = isOffered ? fields["platform-due"] != nil : stored.followsPlatform
         // A date that is typed in wins, unless the box has just been ticked.
         rules.followsPlatform = isWanted && (rules.due == stored.due || !stored.followsPlatform)
         if rules.followsPlatform, !stored.followsPlatform { rules.due = stored.platformDue ?? rules.due }
-        let needsCode = fields[Assignment.Field.startCode.rawValue] != nil
-        rules.startCode = needsCode ? stored.startCode ?? change.schedule.startCode(for: rules) : nil
         rules.limitModesIfFirstDue(since: stored, lab: lab, courses: request.catalogue.courses)
     }
 

@@ -41,7 +41,7 @@ struct RulesPage {
                 <button name="do" value="save" hidden></button>\(Decision.previewField)\(form.storedValues.markup())
                 <h2>Rules</h2>
                 <div class="presets" role="group" aria-label="Presets">\(Assignment.Preset.allCases.map(button))</div>
-                \(deviations)\(publicLabWarning)\(dateRows(schedule))\(otherRows)
+                \(deviations)\(dateRows(schedule))\(otherRows)
                 <p class="buttons save-rules">\(Markup.submit(RulesForm.Action.save, "Save", style: "main"))
                   <span class="dim">If this changes any grade, you see a preview first.</span></p>
               </fieldset></form>
@@ -58,7 +58,6 @@ struct RulesPage {
             switch preset {
             case .practice: "Everything is open. No grade."
             case .homework: "Solutions are released after the closing date."
-            case .exam: "One timed attempt, no hints."
             }
         return """
             <button name="preset" value="\(preset.rawValue)" formnovalidate
@@ -73,15 +72,6 @@ struct RulesPage {
             : "<p class=\"dim\" id=\"deviations\"><span class=\"tag\">modified</span> Differs from the \(rules.preset.title) preset in \(listed(names)).</p>"
     }
 
-    private var publicLabWarning: Markup? {
-        guard rules.isExam, let access = form.outsideAccess else { return nil }
-        let isBundled: Bool = request.labs.library.folder(ofLab: lab.id)?.isBundled == true
-        return """
-            <p class="notice">\(isBundled ? "This lab comes with ShardLab, so anybody can look up its solutions." : access) For an exam, <a
-              href="\(url: request.address.path("labs"))">upload a lab of your own</a>, or supervise the room and require a start code.</p>
-            """
-    }
-
     private func dateRows(_ schedule: Schedule) -> [Markup] {
         let reported: String = rules.platformDue.map { " (\(request.dates.text($0)))" } ?? ""
         let follow: Markup = box(
@@ -93,7 +83,6 @@ struct RulesPage {
             date(.due, "Due", rules.due, extra: isOffered ? "\(follow)\(platformNote)" : nil),
             date(.closes, "Closes", rules.closes, extra: hint(closingHint)),
             number(.latePercent, "Late work", String(rules.latePercent), unit: "% credit until it closes"),
-            number(.minutes, "Time limit", rules.minutes.map { String($0) }, empty: "none", unit: "minutes"),
         ]
     }
 
@@ -123,11 +112,6 @@ struct RulesPage {
             (.withheld, "Withheld"),
         ]
         let options: [Markup] = times.map { .option($1, value: $0.rawValue, isSelected: $0 == rules.solutions) }
-        let exam: Markup = """
-            \(box("exam", "Exam conditions", rules.isExam))
-            <p class="dim">Earlier work does not count, uploads need your approval, and submissions cannot be downloaded
-              until the exam has closed.</p>
-            """
         return [
             number(
                 .maxPoints, "Worth", rules.maxPoints.map { Points.text($0) },
@@ -137,19 +121,12 @@ struct RulesPage {
                 extra: box("graded", "Graded", rules.isGraded)),
             number(
                 .attempts, "Attempts", rules.maxAttempts.map { String($0) }, empty: "any",
-                unit: rules.minutes == nil ? "the best one counts" : "within one time limit"),
+                unit: "the best one counts"),
             group("Modes", id: "modes", "\(modes)\(problem(.modes))"),
             group("Hints", id: "hints", box("hints", "Allowed (may cost points)", rules.hasHints)),
             row("solutions", "Solutions and demo", "<select id=\"solutions\" name=\"solutions\">\(options)</select>"),
-            writtenPoints, group("Exam", id: "exam", exam), startCode,
+            writtenPoints,
         ]
-    }
-
-    private var startCode: Markup {
-        let field = Assignment.Field.startCode
-        let link: Markup = "<a href=\"\(url: request.address.startCode(of: lab.id))\">Show the code</a>"
-        let choice = box(field.rawValue, "Required to start the exam", rules.startCode != nil)
-        return group("Start code", id: field.rawValue, "\(choice)\(if: form.hasStoredCode, link)\(problem(field))")
     }
 
     private var writtenPoints: Markup {

@@ -16,7 +16,7 @@ struct AccountMerge {
     private let source: Person
     private let target: Person
     private let before: ClassGrades
-    /// By lab, the attempts of both accounts, where together they exceed its limit.
+    /// By column, the attempts of both accounts, where together they exceed a limit or both have started the exam.
     private let conflicts: [String: [MemberAttempt]]
 
     init(_ request: ClassRequest, from source: Person, into target: Person) throws {
@@ -30,7 +30,12 @@ struct AccountMerge {
             let scope = AttemptScope(classID: schedule.labClass.id, isExam: rules.isExam)
             return work.attempt.header.isGraded && scope.includes(work.origin) && rules.allows(modeOf: work.attempt)
         }
-        conflicts = Dictionary(grouping: own, by: \.attempt.header.lab).filter { lab, attempts in
+        var byColumn = Dictionary(grouping: own) { schedule.column(of: $0.attempt.header.lab) }
+        for exam in schedule.exams.keys where byColumn[exam] == nil { byColumn[exam] = [] }
+        conflicts = byColumn.filter { lab, attempts in
+            if schedule.exams[lab] != nil {
+                return [source, target].allSatisfy { schedule.examStarts[$0.id]?[lab] != nil }
+            }
             let summaries = attempts.map { AttemptSummary(attempt: $0.attempt, status: $0.status) }
             let usage = schedule.attemptLimit(of: lab)?.usage(by: summaries) ?? .unlimited
             return Set(attempts.map(\.person)).count > 1 && attempts.map(\.attempt.id).contains(where: usage.isExceeded)
@@ -54,7 +59,8 @@ struct AccountMerge {
                   <span>\(person.name)<span class="dim">\(grades(of: person, in: before)[lab]?.text ?? LabGrade.noGrade)</span></span></label>
                 """
             }
-            return "<fieldset><legend>\(request.catalogue.title(ofLab: lab))</legend>\(options)</fieldset>"
+            return
+                "<fieldset><legend>\(request.catalogue.title(of: lab, in: before.schedule))</legend>\(options)</fieldset>"
         }
         return Confirmation(
             title: "Whose attempt counts?",
@@ -66,10 +72,15 @@ struct AccountMerge {
 
     func perform() throws {
         let classes = request.classes
+        var schedule = before.schedule
         for (lab, attempts) in conflicts {
+            let other = choice(for: lab) == source.id ? target.id : source.id
+            schedule.examStarts[other]?[lab] = nil
+            schedule.examTimes[other]?[lab] = nil
             let others = attempts.filter { $0.person != choice(for: lab) }.map(\.attempt.id)
             try classes.setAside(others, in: request.labClass.id)
         }
+        try classes.save(schedule, replacing: before.schedule)
         try classes.progress.merge(person: source.id, into: target.id)
     }
 
@@ -77,7 +88,7 @@ struct AccountMerge {
         let columns = [grades(of: source, in: before), grades(of: target, in: before), try mergedGrades()]
         let rows: [Markup] = Set(columns.flatMap(\.keys)).sorted().map { lab in
             let cells: [Markup] = columns.map { "<td class=\"number\">\($0[lab]?.text ?? "–")</td>" }
-            return "<tr><th scope=\"row\">\(request.catalogue.title(ofLab: lab))</th>\(cells)</tr>"
+            return "<tr><th scope=\"row\">\(request.catalogue.title(of: lab, in: before.schedule))</th>\(cells)</tr>"
         }
         let head: [Markup] = [source.name, target.name, "Merged"].map {
             "<th class=\"number\" scope=\"col\">\($0)</th>"

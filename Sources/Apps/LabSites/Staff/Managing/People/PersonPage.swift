@@ -100,8 +100,8 @@ struct PersonPage {
         return .box(
             "Extra time in all assignments", id: "allowance",
             """
-            <p class="dim">It also applies to assignments that you add or move later. In an exam, the extra minutes also move
-            this learner's closing time.</p>
+            <p class="dim">It also applies to assignments that you add or move later. Exams only get the longer time limit,
+            which also moves this learner's closing time.</p>
             <form class="field-row" method="post" action="\(url: request.address.person(person.id))">
               \(Decision.previewField)\(PersonForm.storedValues(stored).markup())
               \(field("extra-days", "Days after each due date", stored.extraDays, Allowance.daysRange))
@@ -112,7 +112,7 @@ struct PersonPage {
     }
 
     private var extensions: Markup? {
-        guard member.shownRole == .learner, !schedule.deadlines.isEmpty else { return nil }
+        guard member.shownRole == .learner, !schedule.homeworkDeadlines.isEmpty else { return nil }
         let table = ExtensionTable(request, schedule: schedule).markup(of: [person], showsNames: false)
         let address = request.address.path("extensions", [("person", String(person.id))])
         let give: Markup = "<p class=\"buttons\"><a class=\"button\" href=\"\(url: address)\">Give an extension</a></p>"

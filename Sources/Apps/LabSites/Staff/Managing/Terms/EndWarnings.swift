@@ -9,7 +9,6 @@ import Wording
 struct EndWarnings {
     private let request: ClassRequest
     private let schedule: Schedule
-    private let attempts: [MemberAttempt]
     /// By lab, as they would be after the end.
     private let answers: [String: [WrittenAnswer]]
 
@@ -18,32 +17,38 @@ struct EndWarnings {
         schedule = try request.classes.schedule(of: request.labClass)
         let ended: Schedule = schedule.ending(at: request.now)
         let work = try StoredWork(of: request.labClass.id, in: request.classes)
-        attempts = work.attempts
         answers = Dictionary(grouping: try request.grader.answers(in: work, ended, now: request.now + 1), by: \.key.lab)
     }
 
     func all() throws -> [String] {
-        let warnings: [String] = schedule.labs.union(answers.keys).sorted().flatMap(warnings(about:))
+        let warnings: [String] =
+            schedule.orderedExams.flatMap(warnings(about:))
+            + schedule.labs.union(answers.keys).sorted().flatMap(warnings(about:))
         guard try request.classes.passbackReport(of: request.labClass.id).hasUnsentGrades else { return warnings }
         return warnings + [
             "Some grades have not reached the learning platform yet. If you end the class now, they will not be sent."
         ]
     }
 
-    private func warnings(about lab: String) -> [String] {
-        let title = "\u{201C}\(request.catalogue.title(ofLab: lab))\u{201D}"
-        let (rules, written) = (schedule.assignments[lab] ?? Assignment(), answers[lab] ?? [])
-        let sitting: Int = schedule.secondsLeft(inExam: lab, attempts: attempts, now: request.now).values.count {
-            $0 >= 0
-        }
+    private func warnings(about exam: Exam) -> [String] {
+        let title = "\u{201C}\(request.catalogue.title(of: exam.id, in: schedule))\u{201D}"
+        let sitting = schedule.sittings(of: exam).values.count { $0.isRunning(now: request.now) }
         var warnings: [String] = []
         if sitting > 0 {
             let learners: String = counted(sitting, "learner is", plural: "learners are")
             warnings.append("\(learners) sitting the exam \(title), and will lose the time that is left.")
         }
-        if rules.isExam, rules.solutions == .afterClose, request.now <= schedule.lastClose(of: lab) ?? .min {
+        if schedule.rules(of: exam.id)?.solutions == .afterClose, request.now <= schedule.lastClose(of: exam.id) ?? .min
+        {
             warnings.append("The exam \(title) will close, which releases its solutions.")
         }
+        return warnings
+    }
+
+    private func warnings(about lab: String) -> [String] {
+        let title = "\u{201C}\(request.catalogue.title(ofLab: lab))\u{201D}"
+        let (rules, written) = (schedule.assignments[lab] ?? Assignment(), answers[lab] ?? [])
+        var warnings: [String] = []
         if case let ungraded = written.count(where: \.awaitsGrade), ungraded > 0 {
             let answers: String = counted(ungraded, "written answer")
             warnings.append(

@@ -30,25 +30,9 @@ struct ExamTests {
         #expect(try await site.get("/labs/mine/first", as: lab.learner).body.contains("Secret title"))
     }
 
-    @Test func exposingAnExamNeedsConfirmation() async throws {
-        let exam = ["exam": "on", "opens": "2098-01-01T00:00", "due": "2098-01-02T00:00", "solutions": "withheld"]
-        _ = try site.classes.addClass(named: "Spring", labs: [AssignedLab.id])
-        let question = try await lab.saveRules(exam)
-        #expect(question.body.contains("Another class on this server has this lab too"))
-        try await site.confirm(question)
-        let saved = try lab.rules
-        for (change, warning) in [
-            (["solutions": "open"], "has not closed for everybody"), (["exam": ""], "no longer be an exam"),
-            (["opens": "2020-01-01T00:00"], "will open at once"),
-        ] {
-            #expect(try await lab.saveRules(change).body.contains(warning))
-        }
-        #expect(try await site.post(site.path("labs"), ["do": "save"]).body.contains("no longer be an exam"))
-        #expect(try lab.rules == saved && saved?.isExam == true)
-    }
-
     @Test func endingTheClassDoesNotOpenItsExam() async throws {
         try lab.assign(.exam)
+        try await lab.send(["do": "start"])
         try site.classes.setEnded(WallTime.now() - 1, of: site.classID)
         #expect(try await lab.get().status == 403)
         let spring = try lab.joinSecondClass()
@@ -118,7 +102,7 @@ struct ExamTests {
         try await lab.send(["do": "start"])
         try await lab.type(":answer secret-answer", ":check")
         try await site.confirm(site.post(lab.gradePath, ["do": "retake", "due": "2098-01-01T00:00"]))
-        #expect(try await lab.get().body.contains("You will have 600 minutes."))
+        #expect(try await site.get(lab.examPath, as: lab.learner).body.contains("You will have 600 minutes."))
         #expect(try lab.grade() == "2 of 8")
         try await lab.send(["do": "start"])
         try await lab.insert()
@@ -155,6 +139,7 @@ struct ExamTests {
 
     @Test func withoutLateCreditAnExamClosesWhenItIsDue() async throws {
         try lab.assign(.exam) { ($0.due, $0.closes) = (WallTime.now() - 60, WallTime.now() + 86_400) }
-        #expect(try await lab.get().body.contains("This exam has closed."))
+        #expect(try await site.get(lab.examPath, as: lab.learner).body.contains("Ended "))
+        #expect(try await lab.send(["do": "start"]).status == 403)
     }
 }

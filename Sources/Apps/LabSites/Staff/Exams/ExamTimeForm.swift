@@ -1,0 +1,167 @@
+import Classroom
+import Grading
+import Hummingbird
+import LabEngine
+import LabServer
+import LabViews
+import Storage
+import Wording
+
+/// Gives one learner more minutes, a new link, a window of their own or a retake in one exam.
+struct ExamTimeForm {
+    private let target: GradeRequest
+    private let sitting: ExamSitting
+
+    private var request: ClassRequest { target.request }
+    private var person: PersonID { target.person.id }
+
+    init(_ target: GradeRequest) throws {
+        guard let sitting = target.sitting else { throw SiteError(.conflict, "This assignment is not an exam.") }
+        self.target = target
+        self.sitting = sitting
+    }
+
+    /// The attempts whose given-up steps limit the points of a retake.
+    private var capping: [Int64] { target.work.attempts.filter { $0.isInClass && $0.capsOthers }.map(\.attempt.id) }
+
+    private var isOver: Bool { request.now > sitting.end }
+
+    /// An assistant supervises the room, and has no say long before or after it.
+    private var isAllowed: Bool {
+        let margin = ExamRoomForm.recentMinutes * 60
+        return request.isInstructor || request.now + margin >= sitting.opens && request.now - margin <= sitting.end
+    }
+
+    private func requireAllowed() throws {
+        guard isAllowed else {
+            throw SiteError(.forbidden, "Only an instructor can do this outside the learner's window.")
+        }
+    }
+
+    var markup: Markup {
+        let lead: String =
+            sitting.started == nil
+            ? "Not started. The exam \(isOver ? "closed" : "closes") for them on"
+            : "Their time \(isOver ? "was" : "is") up on"
+        let minutes = form(
+            """
+            \(Markup.minutesField("More minutes\(if: isOver, " <span class=\"dim\">from now</span>")"))
+            \(Markup.submit(GradeForm.Action.minutes, "Add minutes"))
+            """)
+        let link = form(
+            "<span class=\"dim\">If they have lost their link:</span>\(Markup.submit(GradeForm.Action.link, "New link"))"
+        )
+        return """
+            <section class="card box roomy" id="exam-time"><h2>Exam time</h2>
+              <p class="dim">\(lead) \(request.dates.text(sitting.end)).</p>
+              \(if: isAllowed, minutes)\(if: isAllowed && !isOver, link)\(if: request.isInstructor, window)</section>
+            """
+    }
+
+    private var window: Markup {
+        let isRetake = sitting.started != nil
+        let lift: Markup = """
+            <label class="choice"><input type="checkbox" name="lift">Let the steps that they gave up earn all points again</label>
+            """
+        let fields = [("opens", "Opens"), ("due", "Closes")].map { name, label -> Markup in
+            let field = DeadlineField.markup(name: name, value: request.fields[name] ?? "", label: label)
+            return "<label class=\"field\"><span>\(label)</span>\(field)</label>"
+        }
+        let button =
+            isRetake
+            ? Markup.submit(GradeForm.Action.retake, "Allow a retake") : .submit(GradeForm.Action.window, "Set window")
+        let note =
+            isRetake
+            ? "It has new values and a new clock. In each part, the better result counts."
+            : "For a make-up. It replaces the exam's window."
+        return """
+            <h3>\(isRetake ? "Retake" : "A window of their own")</h3><p class="dim">\(note)</p>
+            \(form("\(fields)\(button)\(if: isRetake && !capping.isEmpty, lift)"))
+            """
+    }
+
+    private func form(_ content: Markup) -> Markup {
+        """
+        <form class="field-row" method="post" action="\(url: target.path)">\(target.storedValues.markup())\(content)</form>
+        """
+    }
+
+    private func change() throws -> RuleChange {
+        var change = try RuleChange(request)
+        change.people = [person]
+        return change
+    }
+
+    /// Returns the preview, if the change has to be confirmed first.
+    func addMinutes() throws -> Response? {
+        try requireAllowed()
+        guard !target.schedule.allowsReview(of: sitting, now: request.now) else {
+            throw SiteError(.conflict, "This learner can see the solutions. Allow a retake instead.")
+        }
+        let minutes = try request.minutesToAdd()
+        var change = try change()
+        change.schedule.add(minutes: minutes, to: sitting, of: person, now: request.now)
+        return try change.save(reason: "\(counted(minutes, "minute")) added", from: target.path, on: .gradebook)
+    }
+
+    func issueLink() throws -> Response {
+        try requireAllowed()
+        guard !isOver else { throw SiteError(.conflict, "The exam is over for this learner.") }
+        guard
+            try request.classes.isOnlyLearner(target.person, in: request.labClass.id)
+                || request.classes.mayManage(target.person, as: request.visitor)
+        else { throw SiteError.sharedPerson }
+        let event = ExamEvent(exam: sitting.exam.id, person: person, text: "New link given")
+        try request.classes.add([event], by: request.visitor.id, in: request.labClass.id, clock: request.now)
+        return try IssuedLink(for: target.person, request.staff).response(to: request, back: target.path)
+    }
+
+    func setWindow() throws -> Response? {
+        guard sitting.started == nil else {
+            throw SiteError(.conflict, "This learner has started. Allow a retake instead.")
+        }
+        return try changeWithWindow().save(reason: "Personal window set", from: target.path, on: .gradebook)
+    }
+
+    /// Without an opening date, the window opens at once.
+    private func changeWithWindow() throws -> RuleChange {
+        let opens = try DeadlineField.seconds("opens", in: request, subject: "The opening date")
+        guard let due = try DeadlineField.seconds("due", in: request, subject: "The closing date"),
+            due > max(request.now, opens ?? .min)
+        else { throw SiteError(.badRequest, "Enter a closing date in the future, and after the opening date.") }
+        var change = try change()
+        change.schedule.examTimes[person, default: [:]][sitting.exam.id, default: ExamTime()]
+            .setWindow(opens: opens ?? request.now, due: due)
+        return change
+    }
+
+    func grantRetake() throws -> Response? {
+        guard sitting.started != nil else { throw SiteError(.conflict, "This learner has not started the exam.") }
+        var change = try changeWithWindow()
+        change.schedule.examStarts[person]?[sitting.exam.id] = nil
+        change.schedule.examTimes[person]?[sitting.exam.id]?.isRetake = true
+        if !isOver {
+            change.warnings.append("\(target.person.name) still has time left. A retake ends their current attempt.")
+        }
+        let liftsCaps: Bool = request.fields["lift"] != nil
+        if !capping.isEmpty, !liftsCaps {
+            change.warnings.append(
+                "\(target.person.name) gave up a step and has seen its solved state, so the steps up to it will earn no more in the retake than they have earned."
+            )
+        }
+        let attempts = target.work.attempts.filter { $0.origin == .exam }
+        let counting =
+            sitting.labs.flatMap { lab in
+                let rules = target.schedule.assignments[lab] ?? target.assignment
+                let own = attempts.filter { $0.attempt.header.lab == lab && rules.allows(modeOf: $0.attempt) }
+                return own.prefix(rules.maxAttempts ?? .max)
+            } + attempts.filter(\.isAccepted)
+        return try change.save(reason: "Retake allowed", from: target.path, on: .gradebook) {
+            if liftsCaps { try request.classes.liftCaps(of: capping, in: request.labClass.id) }
+            try request.classes.endSitting(
+                attempts.map(\.attempt.id), counting: Set(counting.filter(\.isGradedWork).map(\.attempt.id)),
+                at: min(sitting.end, request.now), due: target.schedule.deadline(of: sitting.exam.id, for: person),
+                in: request.labClass.id)
+        }
+    }
+}

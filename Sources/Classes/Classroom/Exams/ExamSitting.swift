@@ -1,0 +1,48 @@
+package import Storage
+
+/// An exam as it applies to one person. Times are seconds since 1970.
+package struct ExamSitting: Sendable, Hashable, Codable {
+    package let exam: Exam
+    package let classID: ClassID
+    /// The learner must not see these before they have started.
+    package let labs: [String]
+    package let opens: Int64
+    /// Nil until they press Start, and again once they are given a retake.
+    package let started: Int64?
+    /// See `ExamTime.isRetake`.
+    package let isRetake: Bool
+    /// Includes the time limit once they have started.
+    package let cutoffs: Cutoffs
+    /// When their time is up, or the exam closes for them.
+    package let end: Int64
+
+    package init(_ exam: Exam, of person: PersonID?, in schedule: Schedule) {
+        self.exam = exam
+        classID = schedule.labClass.id
+        labs = schedule.labs(in: exam.id)
+        opens = person.flatMap { schedule.examTimes[$0]?[exam.id]?.opens } ?? schedule.rules(of: exam.id)?.opens ?? .min
+        started = person.flatMap { schedule.examStarts[$0]?[exam.id] }
+        isRetake = person.flatMap { schedule.examTimes[$0]?[exam.id]?.isRetake } ?? false
+        cutoffs = schedule.cutoffs(of: labs.first ?? exam.id, for: person).started(at: started)
+        end = min(cutoffs.closes ?? .max, schedule.labClass.ended ?? .max)
+    }
+
+    package func canStart(now: Int64) -> Bool { started == nil && now >= opens && now <= end }
+
+    package func isRunning(now: Int64) -> Bool { started != nil && now <= end }
+
+    /// The last second in which they can open nothing else. Without a time limit, there is no clock that runs.
+    package var excludesOtherWorkUntil: Int64 { started != nil && cutoffs.timeLimit != nil ? end : .min }
+
+    package static let otherWorkRefusal = "While your exam runs, you can only open the exam and the manual."
+}
+
+extension [ScheduledClass] {
+    /// The exam to offer to somebody who cannot open a lab because they have not started that exam.
+    package func unstartedExam(with lab: String, now: Int64) -> ExamSitting? {
+        flatMap(\.exams).first { sitting in
+            sitting.started == nil
+                && (sitting.exam.id == lab || sitting.canStart(now: now) && sitting.labs.contains(lab))
+        }
+    }
+}
