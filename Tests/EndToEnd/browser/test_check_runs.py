@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 from support.program import Program
+from support.writing import Exam
 
 from .layout import out_of_view, resize, unreadable
 from .samples import SHARED, serve, write_lab
@@ -160,17 +161,11 @@ def test_a_check_ends_a_playback_that_is_still_loading(learner):
 def test_an_exam_withholds_the_run(browser, program):
     write_lab(program.folder, LAB)
     with serve(program, *SHARED) as site:
-        instructor = browser.person(site.address, java_script_enabled=False)
-        instructor.open(site.instructor_link)
-        instructor.open("/classes/1" + PATH)
-        instructor.page.get_by_role("button", name="One timed attempt").click()
-        instructor.page.fill("#opens", "2020-01-01T00:00")
-        instructor.page.fill("#due", "2098-01-01T00:00")
-        for _ in range(2):
-            instructor.page.get_by_role("button", name="Save").click()
+        Exam(site)
         person = browser.person(site.address, "Learner 07", java_script_enabled=False)
         person.open(PATH)
         person.page.get_by_role("button", name="Start").click()
+        person.open(PATH)
         person.press("Check")
         person.type(":scene check")
         assert NOTHING in person.text

@@ -5,6 +5,7 @@ import html
 import re
 
 import pytest
+from support.exam import Exam
 from support.browser import LEARNER
 from support.server import Server
 from support.visitor import Visitor
@@ -18,7 +19,7 @@ commands:
   - {{ command: 'db.items.find({{ name: "<b>" }})', means: Finds an item. }}
   - {{ command: db.items.drop(), means: Drops them., caution: '{CAUTION}' }}
 """
-EXAM = {"exam": "on", "opens": "2020-01-01T00:00"}
+
 SHEET = "/courses/shops/sheet"
 
 
@@ -144,10 +145,7 @@ def test_summary_is_linted(program, shop):
     )
 
 
-@pytest.mark.parametrize(
-    "rules, reason", [(EXAM, "is an exam"), ({}, "when you finish this lab")]
-)
-def test_sheet_withholds_graded_work(program, shop, rules, reason):
+def test_sheet_withholds_graded_work(program, shop):
     with serve(program, *SHARED) as server:
         learner, instructor = (
             joined(server),
@@ -161,14 +159,13 @@ def test_sheet_withholds_graded_work(program, shop, rules, reason):
             "due": "2098-01-02T00:00",
             "solutions": "withheld",
         }
-        path = "/classes/1/labs/sample/shop"
-        question = instructor.post(path, form | rules, status=None).text
-        if digest := re.search(r'name="previewed" value="(\w+)"', question):
-            instructor.post(
-                path, form | rules | {"previewed": digest[1], "confirmed": 1}
-            )
+        instructor.post("/classes/1/labs/sample/shop", form | {"confirmed": 1})
         page = learner.get(SHEET)
-        assert reason in page and "Finds an item." not in page
+        assert "when you finish this lab" in page and "Finds an item." not in page
+        exam = Exam(instructor, "sample/shop")
+        exam.start(learner)
+        exam.change(due="2020-01-02T00:00")
+        assert "Finds an item." not in learner.get(SHEET)
         assert "Finds an item." in instructor.get(SHEET)
 
 

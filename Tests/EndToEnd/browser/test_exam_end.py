@@ -29,7 +29,7 @@ def exam(program, browser):
 def start(exam, browser):
     def start(name, **options):
         person = browser.person(exam.server.address, name, **options)
-        person.context.request.post(PATH, form={"do": "start"}, max_redirects=0)
+        person.context.request.post(exam.path, form={}, max_redirects=0)
         person.open(PATH)
         return person
 

@@ -1,4 +1,4 @@
-"""An exam with a written answer, from its preset to the release of its points."""
+"""An exam with a written answer, from its form to the release of its points."""
 
 from .samples import LAB, SHARED, serve, write_lab
 
@@ -22,16 +22,20 @@ def test_written_points_appear_when_they_are_released(browser, program, assert_a
         instructor = browser.person(site.address)
         instructor.open(site.instructor_link)
         page = instructor.page
-        instructor.open("/classes/1" + PATH)
-        follow(instructor, "One timed attempt")
-        page.fill("#opens", "2020-01-01T00:00")
-        page.fill("#due", "2098-01-01T00:00")
+        instructor.open("/classes/1/new-exam")
+        page.check("[value='shop/first']")
+        for name, value in ("title", "Final"), ("opens", "2020-01-01T00:00"), ("due", "2098-01-01T00:00"):
+            page.fill(f"[name={name}]", value)
+        page.uncheck("[name=start-code]")
         follow(instructor, "Save")
+        # The lab was homework.
         follow(instructor, "Save")
 
         learner = browser.person(site.address, "Learner 07")
         learner.open(PATH)
         follow(learner, "Start")
+        exam = learner.page.url
+        learner.open(PATH)
         learner.type("db.items.insertOne({})")
         learner.field("Your written answer").fill("Nothing is sharded.")
         learner.press("Check")
@@ -44,8 +48,8 @@ def test_written_points_appear_when_they_are_released(browser, program, assert_a
         page.fill("[name=points]", "2.5")
         with page.expect_navigation():
             page.press("[name=points]", "Enter")
-        learner.open(PATH + "/finish")
-        assert "not released yet" in learner.text and "6.5" not in learner.text
+        learner.open(exam)
+        assert "4 of 7 points" in learner.text
 
         instructor.open("/classes/1/gradebook")
         follow(instructor, "Review and release", "link")
@@ -53,6 +57,13 @@ def test_written_points_appear_when_they_are_released(browser, program, assert_a
         follow(instructor, "Release points")
         follow(instructor, "Release")
         assert "Learners can now see" in instructor.text
+        learner.page.reload()
+        assert "6.5 of 7 points" in learner.text
+
+        # That ends the exam too.
+        instructor.open("/classes/1/settings")
+        for _ in range(2):
+            follow(instructor, "End class")
         learner.page.reload()
         assert learner.page.locator("#grade").inner_text() == "6.5 of 7"
         quote = learner.page.locator(".breakdown .quote > *").all_inner_texts()

@@ -49,9 +49,9 @@ def test_kills_lose_no_acknowledged_draft(program, serve, rng, _round):
     (program.folder / "labs/shop/first.md").write_text(LAB)
     writers, server = [Writer(f"w{number}") for number in range(WRITERS)], serve("--workers", "1")
     with server:
-        Exam(server)
+        exam = Exam(server)
         for writer in writers:
-            writer.enter(server).post(PATH, {"do": "start"})
+            exam.start(writer.enter(server))
     for _ in range(KILLS):
         with concurrent.futures.ThreadPoolExecutor(WRITERS) as pool, server:
             urls = [writer.enter(server).reload() for writer in writers]

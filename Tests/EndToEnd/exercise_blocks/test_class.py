@@ -49,8 +49,7 @@ def test_an_exercise_counts_in_the_grade_and_staff_see_its_code(server, learner)
 
 
 def test_an_exam_shows_only_the_learners_own_result(program, server, learner):
-    Exam(server)
-    learner.post(PATH, {"do": "start"})
+    Exam(server).start(learner)
     assert secrets(learner.page()) == set()
     pages = [run(learner, STARTER)]
     learner.type(f":code {STARTER}")
@@ -72,8 +71,7 @@ def test_an_exam_shows_only_the_learners_own_result(program, server, learner):
 
 
 def test_an_exam_shows_stages_and_says_that_the_shell_is_not_graded(server, learner):
-    Exam(server)
-    learner.post(PATH, {"do": "start"})
+    Exam(server).start(learner)
     learner.type(RIGHT)
     learner.type(":check")
     assert "The shell does not grade exercises" in learner.page()
@@ -89,8 +87,7 @@ def writing_lab(lab, program):
 
 
 def test_an_exam_shows_only_the_learners_own_change(writing_lab, server, learner):
-    Exam(server)
-    learner.post(PATH, {"do": "start"})
+    Exam(server).start(learner)
     assert secrets(learner.page() + run(learner, "1") + run(learner, "nothing()")) == set()
     page = run(learner, "db.orders.updateOne({ _id: 3 }, { $set: { name: '<i>' } })")
     assert "cy → &quot;&lt;i&gt;" in page

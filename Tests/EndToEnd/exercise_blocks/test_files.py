@@ -231,8 +231,7 @@ def test_only_files_of_the_lab_are_downloaded(learner):
 
 
 def test_an_exam_withholds_files(server, learner):
-    Exam(server)
-    learner.post(PATH, {"do": "start"})
+    Exam(server).start(learner)
     for line in TO_STEP_2:
         learner.type(line)
     pages = [learner.page(part) for part in ("", "?step=1", "/finish")]

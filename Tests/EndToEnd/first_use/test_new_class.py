@@ -4,9 +4,9 @@ import csv
 import html
 import re
 import time
-from datetime import UTC, datetime, timedelta
 
 import pytest
+from support.exam import Exam
 from support.learners import LAB, LAB_PATH, LAB_TEXT, SOLUTION, zipped
 from support.server import Server
 from support.visitor import Visitor
@@ -53,15 +53,9 @@ class Instructor(Visitor):
     def assign(self, **fields):
         self.post(f"{CLASS}/labs", {"do": "save", "lab": LAB, "confirmed": 1} | fields)
 
-    def set_exam(self):
-        opens, due = (f"{datetime.now(UTC) + timedelta(days=days):%Y-%m-%dT%H:%M}" for days in (-2, 2))
-        self.post(CLASS + LAB_PATH, {
-            "do": "save", "graded": "on", "exam": "on", "opens": opens, "due": due, "attempts": 1, "minutes": 60,
-            "mode": "lab", "hints": "on", "solutions": "withheld", "confirmed": 1})
-
-    def grades(self):
+    def grades(self, column=LAB):
         _maximum, *rows = csv.DictReader(self.get(f"{CLASS}/grades.csv?form=plain").lstrip("\ufeff").splitlines())
-        return {row["learner"]: row[LAB] for row in rows}
+        return {row["learner"]: row[column] for row in rows}
 
     def exported(self):
         """Ann Lee's grade in the file for Canvas."""
@@ -191,8 +185,8 @@ def test_missed_work_is_zero_unless_it_may_be_in_a_second_account(server, instru
     assert "Lee, Ann" not in instructor.get(f"{CLASS}/grades.csv")
 
 
-def sit_exam(player, *lines):
-    player.post(LAB_PATH, {"do": "start"})
+def sit(exam, player, *lines):
+    exam.start(player)
     player.type(*lines)
 
 
@@ -201,16 +195,16 @@ def test_a_second_account_is_not_exported_until_staff_decide(server, instructor,
     def upload_roster():
         instructor.upload(f"{CLASS}/roster", "roster", "canvas.csv", ROSTER.encode())
 
-    instructor.set_exam()
+    exam = Exam(instructor, LAB, title="The shop")
     if has_roster_first:
         upload_roster()
     # The older account must not win by taking the name.
     zed = Player(server.port).join(server, "Zed", listed="no")
-    sit_exam(Player(server.port).join(server, "Ann Lee"), ":hint", *SOLVE)
+    sit(exam, Player(server.port).join(server, "Ann Lee"), ":answer 2", *SOLVE)
     if not has_roster_first:
         upload_roster()
     Player(server.port).post(server.join_path, {"name": "Lee Ann"}, status=409)
-    sit_exam(zed, *SOLVE)
+    sit(exam, zed, *SOLVE)
     for name in ("Lee Ann", "Lee, Ann"):
         zed.post("/account", {"do": "rename", "name": name})
         assert instructor.exported() == "7"
@@ -223,18 +217,18 @@ def test_a_second_account_is_not_exported_until_staff_decide(server, instructor,
 
 @pytest.mark.parametrize(("counting", "grade"), [("Ann Lee", "7"), ("Ann Lee (lost link)", "8")])
 def test_a_merge_asks_which_sitting_counts_and_previews_the_grade(server, instructor, ann, counting, grade):
-    instructor.set_exam()
-    sit_exam(ann, ":hint", *SOLVE)
-    sit_exam(Player(server.port).join(server, "Ann Lee", listed="lost-link"), *SOLVE)
+    exam = Exam(instructor, LAB, title="The shop")
+    sit(exam, ann, ":answer 2", *SOLVE)
+    sit(exam, Player(server.port).join(server, "Ann Lee", listed="lost-link"), *SOLVE)
     path = f"{CLASS}/people/{instructor.person('Ann Lee (lost link)')}"
     fields = {"do": "merge", "into": instructor.person("Ann Lee")}
     assert "Whose attempt counts?" in instructor.post(path, fields | {"confirmed": 1}, status=200).text
 
-    preview = instructor.post(path, fields | {f"counts-{LAB}": instructor.person(counting)}, status=200).text
+    preview = instructor.post(path, fields | {f"counts-{exam.id}": instructor.person(counting)}, status=200).text
     assert re.findall(r'<td class="number">(\d) of 8', preview)[:3] == ["8", "7", grade]
     hidden = re.findall(r'type="hidden" name="(.*?)" value="(.*?)"', preview)
     instructor.post(path, {name: html.unescape(value) for name, value in hidden})
-    assert instructor.grades() == {"Ann Lee": grade}
+    assert instructor.grades(exam.id) == {"Ann Lee": grade}
 
 
 def test_learners_find_their_roster_entry(server, instructor):

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from support.exam import Exam
 from support.paths import ROOT
 from support.server import Server
 from support.slow import slow_except
@@ -206,23 +207,19 @@ def test_the_cards_of_the_repair_are_the_same_in_every_case(program, lab):
 
 def test_an_exam_names_no_case_and_offers_no_other(program):
     path = "/labs/on-call/slow-queries"
-    exam = {
-        "do": "save", "confirmed": 1, "opens": "2020-01-01T00:00", "due": "2098-01-01T00:00", "graded": "on",
-        "exam": "on", "attempts": 1, "mode": "lab", "solutions": "withheld"}
     titles = re.findall(r"^    title: (.+)$", path_of("slow-queries").read_text(), re.MULTILINE)
     options = ["--host", "127.0.0.1", "--workers", 1, "--data-dir", "data", "--labs", ROOT / "labs"]
     with Server(program, "serve", *options) as server:
-        Visitor(server.port).sign_in(server.instructor_link).post(f"/classes/1{path}", exam)
+        exam = Exam(Visitor(server.port).sign_in(server.instructor_link), "on-call/slow-queries")
         learner = Visitor(server.port)
         learner.post("/name", {"name": "Learner 07"})
-        learner.post(path, {"do": "start"})
+        exam.start(learner)
         pages = []
         for line in [":give-up yes", 'db.orders.createIndex({ total: 1 })', ":check", ":give-up yes", ":give-up yes"]:
             pages.append(learner.get(path))
             learner.post(path, {"do": "line", "line": line, "n": re.search(r'data-version="(\d+)"', pages[-1])[1]})
-        pages.append(learner.get(f"{path}/finish"))
+        pages += [learner.get(path), learner.get(exam.path)]
     seen = html.unescape("".join(pages))
     assert "The repair hits at most" in seen
     assert "Had you done nothing" in seen
-    assert "once its solutions are released" in seen
     assert [secret for secret in [*titles, *cases_of("slow-queries"), "Next case"] if secret in seen] == []

@@ -11,9 +11,10 @@ from .test_terms import field_value
 def test_exam_in_a_copied_course(world, kind, browser, screenshot):
     """Learners wait until the instructor has copied the earlier rules."""
     lesson, problems = Class(world, kind()), []
-    exam = {"graded": "on", "exam": "on", "mode": "lab", "minutes": 90, "solutions": "withheld"}
+    lesson.instructor.wait_until_idle()
     dates = {"opens": field_value(-366), "due": field_value(-362)}
-    lesson.instructor.post(f"{lesson.instructor.path}/labs/{LAB}", do="save", confirmed=1, **exam, **dates)
+    form = {"do": "save", "confirmed": 1, "title": "Final", "lab": LAB, "minutes": 90}
+    lesson.instructor.post(f"{lesson.instructor.path}/new-exam", **form, **dates)
     lesson.course.add_item({"custom": {"copied_from": names.HISTORY_VARIABLE}})
     # One copy is recognised by the course's history, and one by its link to the lab.
     for number in (1, 0):

@@ -9,6 +9,7 @@ from support.waiting import eventually
 from .lms import Canvas, Moodle
 from .people import Class, Visitor
 from .servers import LAB, lab_text
+from .test_deep_linking import choose
 
 
 def field_value(days: float) -> str:
@@ -36,13 +37,11 @@ def test_a_launch_names_its_class_and_asks_for_the_start_code(world):
     copy = lesson.platform.add_course("Next term", copy_of=lesson.course)
     assert re.search('id="deadline"[^>]*><bdi>Next term', Visitor(lesson.platform, copy.links[0], copy.enrol(user)).page.source)
 
-    exam = {"preset": "exam", "opens": field_value(-2), "due": field_value(2), "start-code": "on"}
     # The first grading stores the lab's maximum, which would make a form that is sent meanwhile stale.
     lesson.instructor.wait_until_idle()
-    lesson.instructor.post(f"{lesson.instructor.path}/rules", lab=LAB, confirmed="1", **exam)
-    learner = lesson.learner("Learner 02")
-    assert 'name="start-code"' in learner.page.source
-    assert "needs a start code" in learner.send(f"{learner.site}/labs/{LAB}", {"do": "start"}).text
+    exam = {"do": "save", "title": "Final", "opens": field_value(-2), "due": field_value(2), "minutes": 60, "start-code": "on"}
+    lesson.instructor.post(f"{lesson.instructor.path}/new-exam", lab=LAB, confirmed="1", **exam)
+    assert 'name="start-code"' in lesson.learner("Learner 02").page.source
 
 
 def test_due_dates(world):
@@ -118,31 +117,39 @@ def test_exam(world, browser, screenshot):
         person.page.get_by_role("link", name=name, exact=True).first.click()
         person.page.wait_for_load_state()
 
-    def launch(person, who):
-        person.open(lesson.platform.launch(lesson.link, who).url)
-        person.page.wait_for_url(f"**/labs/{LAB}*")
+    def launch(person, who, link=lesson.link, arrival=f"**/labs/{LAB}*"):
+        person.open(lesson.platform.launch(link, who).url)
+        person.page.wait_for_url(arrival)
 
     launch(teacher, lesson.instructor.user)
     follow(teacher, "Back to the dashboard")
     follow(teacher, "Assignments")
     check(teacher, "assignments")
-    follow(teacher, re.compile("rules of Four items"))
-    teacher.page.get_by_role("button", name=re.compile("^Exam")).click()
+    follow(teacher, "New exam")
+    teacher.page.get_by_role("checkbox", name="Four items").check()
+    teacher.page.get_by_label("Title").fill("Final")
+    teacher.page.get_by_label("Required to start").uncheck()
     teacher.press("Save")
     assert "An exam needs an opening date." in teacher.text
     check(teacher, "mistakes")
-    for name, value in (("Opens", field_value(-2)), ("Due", field_value(2)), ("Time limit", "90"), ("Worth", "10")):
+    fields = {"Opens": field_value(-2), "Closes": field_value(2), "Time limit": "90", "Worth of Four items": "10"}
+    for name, value in fields.items():
         teacher.page.get_by_label(name, exact=True).fill(value)
     teacher.press("Save")
-    assert "Another class on this server has this lab too" in teacher.text
-    check(teacher, "exposure")
+    assert "is assigned already" in teacher.text
+    check(teacher, "warning")
     teacher.press("Save")
-    check(teacher, "rules")
+    exam = "exams/" + re.search(r"/exams/(\d+)", teacher.page.url)[1]
+    [item] = choose(lesson, lab=exam)[1]
+    assert item["lineItem"] == {"scoreMaximum": 10, "label": "Final", "resourceId": exam}
+    link = lesson.course.links[-1]
+    launch(teacher, lesson.instructor.user, link, "**/classes/*/exams/*")
 
-    launch(learner, user)
+    launch(learner, user, link, "**/exams/*/*")
     assert "You will have 90 minutes." in learner.text
     check(learner, "start")
     learner.press("Start")
+    follow(learner, "Four items")
     for line in ("db.items.insertOne({})", ":check"):
         learner.type(line)
     learner.page.get_by_role("timer").filter(has_text=re.compile(r"^1:\d\d:\d\d left")).wait_for()
@@ -153,9 +160,11 @@ def test_exam(world, browser, screenshot):
     check(learner, "give-up")
     learner.press("Yes, give up")
     learner.page.get_by_text("Step 3 of 4").wait_for()
-    eventually(lambda: lesson.column.grade(user) == 25, "the grade")
+    eventually(lambda: link.line_item.grade(user) == 2.5, "the grade")
+    assert lesson.column.grade(user) is None
 
-    teacher.page.get_by_label("Due", exact=True).fill(field_value(-1))
+    follow(teacher, "Edit")
+    teacher.page.get_by_label("Closes", exact=True).fill(field_value(-1))
     teacher.press("Save")
     assert "Raised: 0. Lowered: 1." in teacher.text
     check(teacher, "preview")
@@ -169,7 +178,7 @@ def test_exam(world, browser, screenshot):
     teacher.page.get_by_label("Grade of 10").fill("8.5")
     teacher.page.get_by_label("Reason").fill("The network failed during the exam.")
     teacher.press("Set grade")
-    eventually(lambda: lesson.column.grade(user) == 85, "the overridden grade")
+    eventually(lambda: link.line_item.grade(user) == 8.5, "the overridden grade")
     check(teacher, "grade")
     follow(teacher, "Gradebook")
     check(teacher, "gradebook")

@@ -45,8 +45,8 @@ def write_exam(program: Program) -> None:
 PREPARATIONS: dict[str, Callable[[Program], None]] = {
     "connect/ShardKeys.md": export_orders,
     "operate/Stores.md": store_work,
-    "teach/Assignments.md": write_exam,
     "teach/Classes.md": store_work,
+    "teach/Exams.md": write_exam,
     "teach/Privacy.md": store_work,
     "teach/Regrading.md": write_exam,
     "teach/Verifying.md": collect_submissions,

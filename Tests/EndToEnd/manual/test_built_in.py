@@ -56,7 +56,7 @@ def test_staff_pages_link_to_existing_sections(manual):
     ("chunk meaning", "learn/Terms#chunk"),
     ("sign up", "teach/Classes#invite-learners"),
     ("backup", "operate/Stores"),
-    ("rules of an exam", "teach/Assignments#during-and-after-an-exam"),
+    ("rules of an exam", "teach/Exams"),
     ("How do I give extra time?", "teach/Assignments#dates-and-extra-time"),
     ("export grades to Canvas", "teach/Grades#canvas-and-moodle"),
     ("delete a learner", "teach/Privacy#deletion"),
@@ -111,9 +111,9 @@ def test_the_command_lists_shows_and_searches(program):
     assert set(re.findall(r"(?m)^  (\S+)", program.output("docs"))) == {
         page for page in PAGES if not page.startswith("shell/")}
     assert program.output("docs", "lab", "format") == program.output("docs", "reference/LabFormat")
-    exams = program.output("docs", "assignments#exams")
-    assert exams.startswith("Exams\n") and "Dates and extra time" not in exams
-    assert "shardlab docs teach/Assignments#exams" in program.output("docs", "exam")
+    room = program.output("docs", "exams#run-the-room")
+    assert room.startswith("Run the room\n") and "What an exam proves" not in room
+    assert "shardlab docs teach/Exams" in program.output("docs", "start code")
 
 
 def test_a_reader_may_stop_early(program_path):

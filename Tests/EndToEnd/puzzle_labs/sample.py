@@ -22,9 +22,6 @@ PUZZLE_TEXT = "\n".join([
     *(f'```shell solution case={case}\ndb.fruit.insertOne({{ _id: "{case}" }})\n```' for case in CASES),
     "```hint\nUse its name as the key.\n```\n",
 ])
-EXAM = {
-    "do": "save", "confirmed": 1, "opens": "2020-01-01T00:00", "due": "2098-01-01T00:00", "graded": "on", "exam": "on",
-    "attempts": 1, "mode": "lab", "solutions": "withheld"}
 
 
 def case_in(text: str) -> str:

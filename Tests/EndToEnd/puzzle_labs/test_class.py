@@ -8,13 +8,14 @@ import shutil
 import sqlite3
 
 import pytest
+from support.exam import Exam
 from support.learners import HOMEWORK, LAB, LAB_PATH, PRACTICE, SOLUTION, zipped
 from support.paths import RELEASED
 from support.server import Server
 from support.visitor import Visitor
 from support.waiting import TIMEOUT, eventually
 
-from .sample import CASES, EXAM, PATH, PUZZLE, PUZZLE_TEXT, Player, case_in
+from .sample import CASES, PATH, PUZZLE, PUZZLE_TEXT, Player, case_in
 
 
 @contextlib.contextmanager
@@ -179,11 +180,11 @@ def test_the_table_of_a_scripted_class(program, server, instructor):
 def test_an_exam_limits_attempts_and_withholds_its_results(program, server, instructor, sample):
     ada = Player(server.port).join("Ada")
     ada.press("again")
-    instructor.post(f"/classes/1{PATH}", EXAM)
-    ada.post(PATH, {"do": "start"})
+    exam = Exam(instructor, PUZZLE)
+    exam.start(ada)
     assert "Finish this case first" in ada.press("line", None, line=":another").text
     case = ada.solve()
-    assert "Another one" not in ada.page() + ada.get(f"{PATH}/finish")
+    assert "Another one" not in ada.page()
     version = ada.version()
     for fields in [{"do": "line", "line": ":another"}, *[{"do": "again"}] * sample(3, 1000)]:
         assert "allows 1 attempt" in ada.post(PATH, fields | {"n": version}, None).text
@@ -191,8 +192,8 @@ def test_an_exam_limits_attempts_and_withholds_its_results(program, server, inst
     assert "allows 1 attempt" in typed.stdout
     assert case_in(ada.page()) == case and sql(program, "SELECT COUNT(*) FROM class_attempt WHERE origin = 'exam'") == [(1,)]
 
-    assert skills(instructor) == {"Ada": "not tried"} and "Solved without" not in ada.get("/")
-    instructor.post(f"/classes/1{PATH}", EXAM | {"solutions": "open"})
+    assert skills(instructor) == {"Ada": "not tried"} and "without hints" not in ada.page()
+    exam.change(released="on")
     assert skills(instructor) == {"Ada": "solved without hints in 1 of 4 cases"}
 
 
@@ -224,11 +225,12 @@ def test_another_one_neither_fills_the_store_nor_uses_up_a_quota(program, server
         ada.solve()
     assert sql(program, "SELECT COUNT(*) FROM attempt") == [(500,)]
     assert "2 of 4 solved without hints" in ada.page()
-    instructor.post(f"/classes/1{PATH}", EXAM)
-    ada.post(PATH, {"do": "start"})
+    exam = Exam(instructor, PUZZLE)
+    exam.start(ada)
     ada.solve()
-    assert grades(instructor)[1][PUZZLE] == "10"
+    assert grades(instructor)[1][exam.id] == "10"
 
+    exam.change(due="2020-01-02T00:00")
     sql(program, "UPDATE attempt SET line_bytes = 1 << 20")
     ada.path = LAB_PATH
     ada.press("line", line=SOLUTION)

@@ -3,18 +3,19 @@
 import re
 
 import pytest
+from playwright.sync_api import expect
 from support.accessibility import findings
+from support.exam import Exam
+from support.program import free_port
+from support.server import Server
 from support.terminal import Terminal
 from support.visitor import Visitor
 
-from .sample import CASES, EXAM, PATH, PUZZLE, PUZZLE_TEXT, Player, case_in
+from .sample import CASES, PATH, PUZZLE, PUZZLE_TEXT, Player, case_in
 from .test_class import grades, serve, sql
 
-SECOND = "sample/more-fruit"
-
-
-def start_code(instructor):
-    return re.search(r'class="code"[^>]*>([^<]+)', instructor.get(f"/classes/1/start-code/{PUZZLE}"))[1]
+BUNDLED = "puzzles/votes"
+TITLES = {PUZZLE: "Fruit", "sample/more-fruit": "More fruit", "sample/last-fruit": "Last fruit"}
 
 
 def test_an_exam_draws_the_case_that_is_left(program):
@@ -27,55 +28,63 @@ def test_an_exam_draws_the_case_that_is_left(program):
                 if len(opened) < 3:
                     opened.add(case_in(player.get(f"{PATH}?seed={seed}")))
             seen.append(opened)
-        Visitor(server.port).sign_in(server.instructor_link).post(f"/classes/1{PATH}", EXAM)
+        exam = Exam(Visitor(server.port).sign_in(server.instructor_link), PUZZLE)
         for player, opened in zip(players, seen):
-            player.post(PATH, {"do": "start"})
+            exam.start(player)
             assert {case_in(player.page())} == set(CASES) - opened
 
 
 def test_the_terminal_asks_for_the_code(program):
     with serve(program) as server:
-        instructor = Visitor(server.port).sign_in(server.instructor_link)
         Player(server.port).join("Learner 07")
-        instructor.post(f"/classes/1{PATH}", EXAM | {"start-code": "on"})
+        exam = Exam(Visitor(server.port).sign_in(server.instructor_link), PUZZLE, **{"start-code": "on"})
         run = ["run", PUZZLE, "--learner", "Learner 07", "--data-dir", "data"]
         assert "needs a start code" in program.run(*run, "--script", "-", input="1").stderr
+        assert "An exam on this server" in program.run("run", PUZZLE, "--seed", 1, "--data-dir", "data", "--learner", "X").stderr
         with Terminal.running(program, *run) as terminal:
+            terminal.read_until(r"You will have 60 minutes[\s\S]*Start now\? ")
+            terminal.type("y\n")
             terminal.read_until("Start code: ")
             terminal.type("AAA-AAA\n")
             terminal.read_until(r"not the current start code[\s\S]*Start code: ")
-            assert sql(program, "SELECT COUNT(*) FROM attempt") == [(0,)]
-            terminal.type(start_code(instructor).lower() + "\n")
-            terminal.read_until(r"Start now\? ")
-            terminal.type("y\n")
+            assert sql(program, "SELECT COUNT(*) FROM exam_start") == [(0,)]
+            terminal.type(exam.code.lower() + "\n")
             terminal.read_until("Insert one")
-        instructor.post(f"/classes/1/start-code/{PUZZLE}")
+        exam.instructor.post(f"{exam.room}/code")
         assert "42" in program.output(*run, "--script", "-", input="6 * 7")
+        assert "While your exam runs" in program.run("run", BUNDLED, *run[2:], "--script", "-", input="1").stderr
 
 
-def test_a_replaced_code_fails_on_another_server(program, postgres):
+def test_the_rules_of_access_hold_on_another_server(program, postgres):
     store = ["--store", postgres.new_database()]
     with serve(program, *store) as first, serve(program, *store) as second:
-        instructor = Visitor(first.port).sign_in(first.instructor_link)
-        instructor.post(f"/classes/1{PATH}", EXAM | {"start-code": "on"})
         early, late = (Player(second.port).join(f"Learner {number}") for number in (1, 2))
-        form = {"do": "start", "start-code": start_code(instructor)}
-        early.post(f"{PATH}/assignment", form, 307)
-        instructor.post(f"/classes/1/start-code/{PUZZLE}")
-        late.post(f"{PATH}/assignment", form, 403)
-        early.post(PATH, form, 409)
-        late.post(f"{PATH}/assignment", form | {"start-code": start_code(instructor)}, 307)
-        late.post(PATH, form)
+        late.get(f"/labs/{BUNDLED}?seed=1")
+        exam = Exam(Visitor(first.port).sign_in(first.instructor_link), PUZZLE, BUNDLED, **{"start-code": "on"})
+        for path in (PATH, f"/labs/{BUNDLED}", f"/labs/{BUNDLED}?seed=1"):
+            assert late.request("GET", path).headers["Location"] == exam.path
+        code = exam.code
+        exam.start(early, code)
+        exam.instructor.post(f"{exam.room}/code")
+        exam.start(late, code, 403)
+        exam.start(late, exam.code)
+        assert late.request("GET", "/sandbox").headers["Location"] == exam.path
         late.solve()
-        assert [row[PUZZLE] for row in grades(instructor)] == ["10", "", "10"]
-        assert not re.search(start_code(instructor).replace("-", "-?"), late.page() + instructor.get("/classes/1/export"))
+        assert [row[exam.id] for row in grades(exam.instructor)] == ["20", "", "10"]
+        assert not re.search(exam.code.replace("-", "-?"), late.page() + exam.instructor.get("/classes/1/export"))
+
+        exam.instructor.post(exam.room, {"do": "minutes", "minutes": 5})
+        assert int(late.get(f"{PATH}/time")) > 64 * 60
+        exam.change(due="2020-01-02T00:00", released="on")
+        late.post(PATH, {"do": "solution", "n": late.version()}, 403)
+        assert "5 minutes added for everybody" in exam.instructor.get(
+            re.search(r'href="([^"]*/grades/[^"]*)"', exam.instructor.get(exam.room))[1])
 
 
 @pytest.mark.parametrize("width", [1366, pytest.param(390, marks=pytest.mark.slow)])
-def test_an_instructor_and_two_learners(program, browser, screenshot, width):
-    text = PUZZLE_TEXT.replace("minutes: 1", "minutes: 10")
-    (program.folder / f"labs/{PUZZLE}.md").write_text(text)
-    (program.folder / f"labs/{SECOND}.md").write_text(text.replace("title: Fruit", "title: More fruit"))
+def test_a_room_with_an_outage_and_a_make_up(program, browser, screenshot, width):
+    for lab, title in TITLES.items():
+        (program.folder / f"labs/{lab}.md").write_text(PUZZLE_TEXT.replace("title: Fruit", f"title: {title}"))
 
     def check(person, name):
         assert findings(person) == [], name
@@ -85,60 +94,99 @@ def test_an_instructor_and_two_learners(program, browser, screenshot, width):
         with person.page.expect_navigation():
             person.page.get_by_role(role, name=name, exact=True).first.click()
 
-    def start(person, lab, minutes, code=None):
-        person.open(f"/labs/{lab}")
+    def start(person, minutes, code):
+        person.open("/")
+        assert "fruit" not in person.text.lower()
+        follow(person, "Open the exam", "link")
         assert f"You will have {minutes} minutes." in person.text
-        if code:
-            person.field("Start code").fill(code)
+        person.field("Start code").fill(code)
         follow(person, "Start")
 
-    def solve(person):
-        person.type(f'db.fruit.insertOne({{ _id: "{case_in(person.text)}" }})')
-        person.press("Check")
+    def solve(person, *titles):
+        for title in titles:
+            person.open("/")
+            follow(person, title, "link")
+            person.type(f'db.fruit.insertOne({{ _id: "{case_in(person.text)}" }})')
+            person.press("Check")
 
-    with serve(program) as server:
-        instructor, usual, longer = (
-            browser.person(server.address, name, width=width, height=768) for name in (None, "Learner 1", "Learner 2"))
+    def open_learner(staff, name):
+        staff.open(room)
+        follow(staff, name, "link")
+
+    with Server(program, "serve", "--host", "127.0.0.1", "--workers", 1, "--data-dir", "data", port=free_port()) as server:
+        names = (None, "Assistant", "Learner 1", "Learner 2", "Learner 3", "Learner 4")
+        instructor, assistant, usual, longer, lost, absent = (
+            browser.person(server.address, name, width=width, height=768) for name in names)
         page = instructor.page
         instructor.open(server.instructor_link)
-        follow(instructor, "People", "link")
-        follow(instructor, "Learner 2", "link")
-        page.fill("[name=extra-percent]", "50")
-        with page.expect_navigation():
-            page.press("[name=extra-percent]", "Enter")
+        people = dict(sql(program, "SELECT name, person FROM learner"))
+        forms = Visitor(server.port).sign_in(server.instructor_link)
+        forms.post(f"/classes/1/people/{people['Learner 2']}", {"do": "allowance", "extra-percent": 50})
+        forms.post(f"/classes/1/people/{people['Assistant']}", {"do": "role", "role": "assistant", "confirmed": 1}, None)
 
         follow(instructor, "Assignments", "link")
-        follow(instructor, "Set rules for several labs", "link")
-        for title in ("More fruit", "Fruit"):
+        follow(instructor, "New exam", "link")
+        for title, worth in zip(TITLES.values(), ("50", "30", "20")):
             page.get_by_role("checkbox", name=title, exact=True).check()
-        assert page.get_by_label("Position of Fruit").input_value() == "2"
-        page.get_by_label("Preset").select_option("Exam")
-        page.get_by_label("Opens", exact=True).fill("2020-01-01T09:00")
-        page.get_by_label("Due", exact=True).fill("2098-01-01T11:00")
-        page.get_by_label("Required to start the exam").check()
+            page.get_by_label(f"Worth of {title}", exact=True).fill(worth)
+        for label, value in ("Title", "Midterm"), ("Opens", "2020-01-01T09:00"), ("Closes", "2098-01-01T11:00"):
+            page.get_by_label(label, exact=True).fill(value)
         check(instructor, "form")
-        follow(instructor, "Preview")
-        check(instructor, "preview")
         follow(instructor, "Save")
-        check(instructor, "assignments")
-        instructor.open(f"/classes/1?lab={PUZZLE}")
+        room = page.url.partition("?")[0]
         follow(instructor, "Start code", "link")
         check(instructor, "projector")
         code = page.locator(".code").inner_text()
 
-        start(usual, PUZZLE, 20, "AAA-AAA")
+        usual.open("/")
+        check(usual, "home")
+        start(usual, 60, "AAA-AAA")
         assert "not the current start code" in usual.text
         check(usual, "wrong-code")
-        start(usual, PUZZLE, 20, code.lower().replace("-", " "))
-        solve(usual)
-        start(usual, SECOND, 20)
-        start(longer, PUZZLE, 30, code)
-        follow(instructor, "Replace the code")
-        solve(usual)
-        solve(longer)
-        start(longer, SECOND, 30, page.locator(".code").inner_text())
+        start(usual, 60, code.lower().replace("-", " "))
+        start(longer, 90, code)
+        assistant.open(f"{room}/code")
+        assistant.button("Replace the code").click()
+        expect(page.locator(".code")).not_to_have_text(code)
+        start(lost, 60, page.locator(".code").inner_text())
+        solve(usual, "Fruit")
+        assert "50 of 50 points" in usual.text
+        assert [words for words in ("without hints", "Free sandbox") if words in usual.text] == []
+        check(usual, "part")
+        solve(lost, "More fruit")
+
+        server.kill()
+        server.start().wait_until_ready()
+        assistant.open(room)
+        assistant.page.fill("#all-minutes [name=minutes]", "6")
+        follow(assistant, "Add minutes")
+        assert assistant.page.locator("td.time").all_inner_texts()[3] == "not started"
+        check(assistant, "room")
+        open_learner(assistant, "Learner 3")
+        follow(assistant, "New link")
+        link = assistant.page.get_by_label("Personal link").input_value()
+        lost = browser.person(server.address, width=width, height=768)
+        lost.open(link)
+        follow(lost, "Sign in")
+        solve(lost, "Last fruit")
+        solve(usual, "Last fruit", "More fruit")
+        usual.open("/sandbox")
+        expect(usual.page.get_by_role("timer")).to_have_text(re.compile(r"^1:0[45]:\d\d left"))
+        check(usual, "parts")
+
+        open_learner(instructor, "Learner 4")
+        page.get_by_label("Closes", exact=True).fill("2098-06-01T11:00")
+        follow(instructor, "Set window")
+        instructor.open(f"{room}/code")
+        start(absent, 60, page.locator(".code").inner_text())
+        solve(absent, "More fruit")
 
         instructor.open("/classes/1/gradebook")
-        assert page.locator("td.total").all_inner_texts() == ["20", "10"]
+        assert page.locator("td.total").all_inner_texts() == ["100", "0", "50", "30"]
         check(instructor, "gradebook")
-        assert not instructor.faults + longer.faults
+        open_learner(instructor, "Learner 3")
+        assert re.search(r"(?s)Started.*insertOne.*6 minutes added.*New link given.*insertOne", page.inner_text("#timeline"))
+        check(instructor, "timeline")
+        follow(instructor, "Assignments", "link")
+        check(instructor, "assignments")
+        assert not assistant.faults + absent.faults

@@ -303,18 +303,17 @@ def start_exams(server, folder):
     """A replaced start code is refused, and the current one starts the exam."""
     for entry in recorded(folder, "codes.json") if (folder / "codes.json").exists() else []:
         if "learner" in entry:
-            learner, path = signed_in(server, folder, entry["learner"]), f"/labs/{entry['lab']}/assignment"
-            for code, status in (entry["replaced"], 403), (entry["code"], 303):
-                fields = {"do": "start", "start-code": code}
-                response = learner.post(path, fields, status=None)
-                if response.status == 307:
-                    response = learner.post(response.headers["Location"], fields, status=None)
-                assert response.status == status, code
+            learner = signed_in(server, folder, entry["learner"])
+            exam = learner.request("GET", f"/labs/{entry['lab']}", status=303).headers["Location"]
+            learner.post(exam, {"start-code": entry["replaced"]}, 403)
+            learner.post(exam, {"start-code": entry["code"]})
 
 
 def test_exams_keep_their_start_codes(server, folder, codes):
+    staff = signed_in(server, folder, "(administrator)")
     for entry in codes:
-        assert entry["code"] in signed_in(server, folder, "(administrator)").get(f"/classes/1/start-code/{entry['lab']}")
+        room = re.search(r'action="(/classes/1/exams/\d+)/rules"', staff.get(f"/classes/1/labs/{entry['lab']}"))[1]
+        assert entry["code"] in staff.get(f"{room}/code")
 
 
 def test_written_answers_and_their_comments_remain(server, folder, written):

@@ -6,6 +6,7 @@ import io
 import sqlite3
 import time
 
+from . import exam
 from .server import Server
 from .visitor import Visitor
 from .waiting import TIMEOUT
@@ -53,17 +54,12 @@ The shop is closed.
 """
 
 
-class Exam:
-    """Makes the lab a timed exam in the first class of a server that stores its data in the folder `data`."""
-
-    MINUTES = 60
+class Exam(exam.Exam):
+    """Makes the lab an exam on a server that stores its data in the folder `data`."""
 
     def __init__(self, server: Server):
+        super().__init__(Visitor(server.port).sign_in(server.instructor_link), "shop/first")
         self.server = server
-        self.instructor = Visitor(server.port).sign_in(server.instructor_link)
-        dates = {"opens": "2020-01-01T00:00", "due": "2098-01-01T00:00", "minutes": self.MINUTES}
-        rules = {"graded": "on", "exam": "on", "attempts": 1, "mode": "lab", "solutions": "withheld"}
-        self.instructor.post(f"/classes/1{PATH}", {"do": "save", "confirmed": 1} | dates | rules)
 
     def sql(self, statement: str, *arguments: object) -> list[tuple]:
         file = self.server.program.folder / "data/progress.sqlite"
@@ -73,15 +69,16 @@ class Exam:
     def end_in(self, seconds: int) -> int:
         """Moves everybody's start back, because no form sets a limit in seconds. Returns the exam's last second."""
         end = int(time.time()) + seconds
-        self.sql("UPDATE attempt SET began = ?", end - 60 * self.MINUTES)
-        # The server forgets what it has cached about attempts when somebody joins.
+        self.sql("UPDATE exam_start SET started = ?", end - 60 * self.MINUTES)
+        self.sql("UPDATE class SET schedule_revision = ?", f"ends {end}")
+        # The server forgets what it has cached about accounts when somebody joins.
         Visitor(self.server.port).post("/name", {"name": f"Latecomer {end}"})
         return end
 
     def add_minutes(self, name: str, minutes: int) -> None:
         [(person,)] = self.sql("SELECT person FROM learner WHERE name = ?", name)
         fields = {"do": "minutes", "minutes": minutes, "confirmed": 1}
-        self.instructor.post(f"/classes/1/people/{person}/grades/shop/first", fields)
+        self.instructor.post(f"/classes/1/people/{person}/grades/{self.id}", fields)
 
     def answers(self) -> dict[str, str]:
         """The instructor's download, by learner."""

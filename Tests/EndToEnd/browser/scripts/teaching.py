@@ -117,6 +117,7 @@ def upload_exam(instructor: Person, text: str) -> None:
 def take_exam(learner: Person, product: int, answer: str) -> None:
     learner.open(f"/labs/{EXAM}")
     follow(learner, "Start")
+    learner.open(f"/labs/{EXAM}")
     learner.type('sh.shardCollection("test.reviews", { product: 1 })')
     learner.type(f'sh.moveRange("test.reviews", "shard-02", {{ product: {product} }})')
     learner.field("Your written answer").fill(answer)
@@ -130,14 +131,20 @@ def exam(program: Program, browser: Browser, album: Album) -> None:
         album.save_page("pack", instructor, "main > :last-child")
 
         opens = datetime.now(UTC).replace(minute=0)
-        instructor.open(f"{CLASS}/labs/{EXAM}")
-        follow(instructor, "One timed attempt")
-        save_rules(instructor, opens=opens, due=opens + timedelta(hours=2))
-        instructor.open(f"{CLASS}/labs/{EXAM}")
-        album.save_page("exam", instructor, "#rules")
+        instructor.open(f"{CLASS}/new-exam")
+        instructor.page.check(f"[value='{EXAM}']")
+        instructor.page.fill("[name=title]", "Midterm")
+        for name, time in ("opens", opens), ("due", opens + timedelta(hours=2)):
+            instructor.page.fill(f"[name={name}]", f"{time:%Y-%m-%dT%H:%M}")
+        instructor.page.uncheck("[name=start-code]")
+        follow(instructor, "Save")
+        room = instructor.page.url.partition("?")[0]
 
         for number, work in enumerate(EXAM_WORK, start=1):
             take_exam(browser.person(site.address, f"Learner {number}"), *work)
+
+        instructor.open(room)
+        album.save_page("exam", instructor, "main")
 
         instructor.open(f"{CLASS}/questions/{EXAM}")
         follow(instructor, f"Grade {len(EXAM_WORK)} answers", "link")
@@ -156,7 +163,7 @@ def exam(program: Program, browser: Browser, album: Album) -> None:
         follow(instructor, "Confirm regrade")
 
         instructor.open(f"{CLASS}/gradebook")
-        instructor.open(instructor.page.locator(f'a[href$="/grades/{EXAM}"]').first.get_attribute("href"))
+        instructor.open(instructor.page.locator('a[href*="/grades/exams/"]').first.get_attribute("href"))
         album.save_page("grade", instructor)
 
         instructor.open(f"{CLASS}/verify")
