@@ -1,5 +1,6 @@
 """The pages meet the Web Content Accessibility Guidelines, according to axe."""
 
+import pytest
 from support.accessibility import findings
 from support.browser import LEARNER
 from support.first_lab import PATH
@@ -16,6 +17,7 @@ ADD_FAINT_TEXT = """() => {
 PHONE = [320]
 
 
+@pytest.mark.slow
 def test_every_page(browser, site, assert_accessible):
     """A learner can use every page with low vision or a screen reader."""
     person = browser.person(site.address, reduced_motion="reduce")

@@ -4,6 +4,8 @@ import pytest
 from support.browser import Person
 from support.first_lab import PATH
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def learner_site(released_site):
@@ -76,7 +78,6 @@ def test_restart(learner):
     restart_and_resume(learner())
 
 
-@pytest.mark.slow
 def test_restart_without_scripts(learner):
     """A learner can restart a lab and resume the earlier attempt without JavaScript."""
     restart_and_resume(learner(java_script_enabled=False))

@@ -189,6 +189,7 @@ def test_the_right_card(start):
     assert person.button("Run line 2").is_visible()
 
 
+@pytest.mark.slow
 def test_the_playback_pauses_at_the_deciding_event(start, screenshot):
     person = start(reduced_motion="no-preference")
     predict(person, "60")
@@ -211,6 +212,7 @@ def test_the_playback_pauses_at_the_deciding_event(start, screenshot):
     assert person.button("You predicted: 60 What happened: 3").get_attribute("class") == "failed"
 
 
+@pytest.mark.slow
 def test_cards_do_not_go_backwards(start):
     person = start("talking", reduced_motion="no-preference")
     predict(person, "60")
@@ -229,6 +231,7 @@ def test_cards_do_not_go_backwards(start):
     assert not person.page.locator(".time-chart").count(), "The chart ends before the present."
 
 
+@pytest.mark.slow
 def test_the_shell_only_grows_for_a_reply_that_no_card_shows(start):
     person = start("replies")
 
@@ -251,6 +254,7 @@ def test_the_shell_only_grows_for_a_reply_that_no_card_shows(start):
     assert height() < usual + 10
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("skips", [False, True])
 def test_a_chosen_prediction_counts_unless_it_is_skipped(start, skips):
     person = start(reduced_motion="reduce")
@@ -262,6 +266,7 @@ def test_a_chosen_prediction_counts_unless_it_is_skipped(start, skips):
     assert person.card.locator("dd").all_inner_texts() == (["3"] if skips else ["60", "3"])
 
 
+@pytest.mark.slow
 def test_a_chosen_option_counts_without_pressing_answer(start):
     person = start("choosing", reduced_motion="reduce")
     person.type("db.items.insertOne({_id:'tea'});")
@@ -281,6 +286,7 @@ def test_a_refused_prediction_is_sent_once(start):
     assert sum("do=answer" in form for form in sent) == 1
 
 
+@pytest.mark.slow
 def test_tasks_follow_a_copy(start):
     person = start(reduced_motion="no-preference")
     person.try_on_copy()
@@ -290,6 +296,7 @@ def test_tasks_follow_a_copy(start):
     assert "0 items" in person.page.locator("#task-check-1").inner_text()
 
 
+@pytest.mark.slow
 def test_a_card_keeps_its_reply(start, screenshot):
     person = start("replies")
     person.press("Run line 1")
@@ -312,6 +319,7 @@ def test_a_card_keeps_its_reply(start, screenshot):
     assert "That is all" in person.card.inner_text()
 
 
+@pytest.mark.slow
 def test_a_failed_command_keeps_its_card(start, screenshot):
     person = start("replies")
     person.type("db.teas.insertOne({ _id: 1 })")
@@ -324,6 +332,7 @@ def test_a_failed_command_keeps_its_card(start, screenshot):
     assert "Add the first tea" in person.card.inner_text() and "duplicate key" not in person.card.inner_text()
 
 
+@pytest.mark.slow
 def test_a_phone_scrolls_after_every_press(start, screenshot):
     """Safari does not focus a button that is tapped."""
     person = start("replies", width=390, height=740)
@@ -335,6 +344,7 @@ def test_a_phone_scrolls_after_every_press(start, screenshot):
     screenshot(person, "phone")
 
 
+@pytest.mark.slow
 def test_giving_up_shows_the_solution(start, screenshot):
     person = start()
     for summary in ("Stuck?", "Give up this step"):
@@ -344,11 +354,13 @@ def test_giving_up_shows_the_solution(start, screenshot):
     screenshot(person, "given-up")
 
 
+@pytest.mark.slow
 def test_a_long_card_keeps_its_button_in_view(start):
     person = start("long", reduced_motion="reduce")
     assert not person.sees(person.card) and person.sees(person.button("Continue"))
 
 
+@pytest.mark.slow
 def test_the_demo_turns_the_cards(start):
     person = start("first?mode=demo", reduced_motion="reduce")
     seen = []
@@ -367,6 +379,7 @@ def test_the_demo_turns_the_cards(start):
         assert text in "".join(seen)
 
 
+@pytest.mark.slow
 def test_without_scripts(start):
     person = start(java_script_enabled=False)
     predict(person, "<b>")

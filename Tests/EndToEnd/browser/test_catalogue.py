@@ -2,6 +2,7 @@
 
 from pathlib import Path
 
+import pytest
 from support.browser import Person
 from support.first_lab import LAB_ID, PATH
 
@@ -43,6 +44,7 @@ def test_catalogue(learner):
     assert fill != "rgb(0, 0, 0)", "The content security policy blocks the style of a thumbnail."
 
 
+@pytest.mark.slow
 def test_search(learner, assert_accessible):
     person = learner()
     person.open("/")
@@ -57,6 +59,7 @@ def test_search(learner, assert_accessible):
     link(person, "Start").wait_for()
 
 
+@pytest.mark.slow
 def test_search_ranks_titles_first_and_finds_steps_levels_and_subjects(learner):
     person = learner()
 
@@ -72,6 +75,7 @@ def test_search_ranks_titles_first_and_finds_steps_levels_and_subjects(learner):
     assert "Build a sharded cluster" in found("CLUSTER-BUILD")
 
 
+@pytest.mark.slow
 def test_the_first_screen_has_a_start_and_all_courses(learner, assert_accessible):
     person = learner(width=1366, height=768)
     person.open("/")
@@ -83,6 +87,7 @@ def test_the_first_screen_has_a_start_and_all_courses(learner, assert_accessible
     link(person, "A disk is filling").wait_for()
 
 
+@pytest.mark.slow
 def test_the_proposed_lab_is_one_that_the_learner_is_ready_for(browser, program):
     labs = {"basics": "", "one": "prerequisites: [shop/basics]\n", "two": "", "three": ""}
     files = {f"shop/{name}": LAB.replace("title: The shop\n", f"title: Lab {name}\n{keys}") for name, keys in labs.items()}
@@ -109,6 +114,7 @@ def test_the_proposed_lab_is_one_that_the_learner_is_ready_for(browser, program)
         assert "Start with the basics" not in person.text and "Then open a shop." in person.text
 
 
+@pytest.mark.slow
 def test_closing_views(browser, site, program, tmp_path, assert_accessible):
     """A learner can hand in a lab and a course from their closing views."""
     person = browser.person(site.address, "Zoë")
@@ -128,6 +134,7 @@ def test_closing_views(browser, site, program, tmp_path, assert_accessible):
     assert_accessible(person, "A course")
 
 
+@pytest.mark.slow
 def test_free_sandbox(learner, assert_accessible):
     """A learner can experiment in the free sandbox."""
     person = learner()
@@ -143,6 +150,7 @@ def test_free_sandbox(learner, assert_accessible):
     assert "extra" not in person.page.locator("[data-scene=ring]").first.text_content(), "Reset keeps the new node."
 
 
+@pytest.mark.slow
 def test_exercises(learner, assert_accessible):
     """A learner can answer an exercise in place, with and without JavaScript."""
     for scripts in (False, True):

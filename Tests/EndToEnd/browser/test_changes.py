@@ -10,6 +10,7 @@ from .test_editor import run, shown, start
 ANSWER = "db.orders.updateMany({ 'to.city': 'Rome' }, { $inc: { total: 1 } })\ndb.log.insertOne({ at: new Date() })"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("width", [1366, 390])
 def test_changes_stand_beside_the_expected_ones(program, browser, assert_accessible, width):
     write_lab(program.folder, lab_text(exercise(ANSWER)))

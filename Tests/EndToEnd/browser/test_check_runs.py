@@ -79,6 +79,7 @@ def test_the_stage_has_the_figures_of_the_verdict(checked, assert_accessible):
     assert_accessible(person, "A check's run")
 
 
+@pytest.mark.slow
 def test_a_chart_that_changes_is_large(checked):
     person = checked(width=1366, height=768)
     person.page.locator(".time-chart.large").wait_for()
@@ -90,6 +91,7 @@ def test_a_chart_that_changes_is_large(checked):
     assert not person.page.locator("#timeline .plot-line").is_visible(), "A low window has only the slider."
 
 
+@pytest.mark.slow
 def test_playing_and_leaving_the_run(checked):
     person = checked()
     page = person.page
@@ -107,6 +109,7 @@ def test_playing_and_leaving_the_run(checked):
     expect(caption).to_contain_text("queued")
 
 
+@pytest.mark.slow
 def test_fast_clicks_all_count_and_only_the_last_is_previewed(checked):
     person = checked()
     page = person.page
@@ -127,6 +130,7 @@ def test_fast_clicks_all_count_and_only_the_last_is_previewed(checked):
     expect(page.locator("#check-run.passed p")).to_contain_text("This test passes · 10 s into the rush")
 
 
+@pytest.mark.slow
 def test_a_check_that_passes_at_once_shows_its_run(learner):
     person = learner()
     person.open(PATH)
@@ -136,6 +140,7 @@ def test_a_check_that_passes_at_once_shows_its_run(learner):
     expect(person.page.locator("#check-run.passed")).to_contain_text("10 s into the rush")
 
 
+@pytest.mark.slow
 def test_without_scripts(checked):
     person = checked(java_script_enabled=False)
     link(person, "Show what the check saw").click()
@@ -147,6 +152,7 @@ def test_without_scripts(checked):
     expect(person.page.locator("#s-size-db")).to_have_text("2 workers")
 
 
+@pytest.mark.slow
 def test_a_check_ends_a_playback_that_is_still_loading(learner):
     person = learner(reduced_motion="no-preference")
     person.open(PATH)
@@ -192,6 +198,7 @@ RUNS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", RUNS)
 def test_which_run_the_terminal_draws(program, name):
     lines, shows, expected = RUNS[name]
@@ -232,6 +239,7 @@ def test_a_lab_loses_only_its_marked_sentences_in_a_terminal(program):
     assert "Resize the shop. See that db copes." in text
 
 
+@pytest.mark.slow
 def test_a_run_is_readable_in_a_low_window(checked, screenshot):
     person = checked(width=1093, height=520)
     link(person, "Back to your sandbox").wait_for()

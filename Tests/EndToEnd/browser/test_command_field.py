@@ -58,6 +58,7 @@ def test_typing(learner):
     assert lines[mark].index("^") == lines[mark - 1].index("missing"), f"The mark is not at the error: {lines}"
 
 
+@pytest.mark.slow
 def test_open_brackets(learner):
     """A learner can write a function over several lines, also in a browser without field-sizing, and always run it."""
     person = learner(width=1366, height=650)
@@ -89,6 +90,7 @@ def test_open_brackets(learner):
     assert marks == OPEN_MARKS
 
 
+@pytest.mark.slow
 def test_stray_letters(learner):
     """A learner can type outside the command field without losing points or leaving the step."""
     person = learner()
@@ -109,6 +111,7 @@ def test_stray_letters(learner):
     assert person.page.get_by_role("heading", name="Step 2").count() == 1, "Alt+N does not press Next."
 
 
+@pytest.mark.slow
 def test_typing_ahead(learner):
     """A learner can keep typing while a command runs."""
     person = learner()
@@ -125,6 +128,7 @@ def test_typing_ahead(learner):
     assert outputs == [["1+1", "2"], ["2+2", "4"]], f"An input was dropped or changed: {outputs}"
 
 
+@pytest.mark.slow
 def test_drafts(learner):
     """A learner can return to an unfinished command after history navigation, a link, a reload or a failed request."""
     person = learner()
@@ -152,6 +156,7 @@ def test_drafts(learner):
     assert field.input_value() == "", "A command that ran comes back after a reload."
 
 
+@pytest.mark.slow
 def test_input_method(learner):
     """A learner can compose text with an input method."""
     person = learner()
@@ -166,6 +171,7 @@ def test_input_method(learner):
     assert len(person.answers) == 1, "The Enter that confirms a composition runs the command."
 
 
+@pytest.mark.slow
 def test_silent_commands(learner):
     """A learner can see commands that have no output in the shell."""
     person = learner()
@@ -175,6 +181,7 @@ def test_silent_commands(learner):
     assert [answer.strip() for answer in person.answers] == ["const total = 41"], f"The shell shows {person.answers}."
 
 
+@pytest.mark.slow
 def test_spaces(learner):
     """A learner can get suggestions for a line with spaces, which are sent as %20."""
     person = learner()
@@ -185,6 +192,7 @@ def test_spaces(learner):
     person.page.get_by_role("option", name="getBalancerState").wait_for()
 
 
+@pytest.mark.slow
 def test_editing(learner):
     """A learner can edit a shown line in the command field, with or without JavaScript."""
     for has_scripts in (True, False):
@@ -196,6 +204,7 @@ def test_editing(learner):
         assert not person.answers, "Edit runs the line."
 
 
+@pytest.mark.slow
 def test_folding(learner):
     """A learner can unfold a long reply, which stays open after the next command."""
     person = learner()
@@ -207,6 +216,7 @@ def test_folding(learner):
     assert "clusterId" in person.answers[0], "The unfolded value is gone after the next command."
 
 
+@pytest.mark.slow
 def test_a_sharded_plan_shows_its_scan(learner):
     """The page shows the stages and the index that mongosh's depth hides, and `print` still hides them."""
     person = learner()
@@ -219,6 +229,7 @@ def test_a_sharded_plan_shows_its_scan(learner):
     assert "IXSCAN" not in person.answers[-1]
 
 
+@pytest.mark.slow
 def test_command_lines(learner):
     """Enter waits for the end of a loop or a here-document, and each input is logged with its prompt."""
     person = learner()

@@ -88,6 +88,7 @@ def learner_site(program_path, tmp_path_factory):
         yield server
 
 
+@pytest.mark.slow
 def test_a_broken_constraint_opens_with_the_way_back(learner, assert_accessible, screenshot):
     person = learner()
     person.open("/labs/shop/first")
@@ -133,6 +134,7 @@ def test_the_dashboard_names_a_broken_constraint(program, browser):
         expect(row.locator(".tag.warn")).to_have_count(1)
 
 
+@pytest.mark.slow
 def test_a_failed_check_offers_to_start_afresh_if_the_budget_is_used(learner, assert_accessible, screenshot):
     person = learner()
     person.open("/labs/shop/first")
@@ -147,6 +149,7 @@ def test_a_failed_check_offers_to_start_afresh_if_the_budget_is_used(learner, as
     assert "Passed, 5 of 5" in person.page.locator("#tasks").inner_text()
 
 
+@pytest.mark.slow
 def test_a_broken_constraint_is_the_caption_and_marks_its_part(learner, screenshot):
     person = learner()
     person.open("/labs/shop/second")

@@ -77,6 +77,7 @@ def test_catalogue_starts_with_the_course(shared_site):
         assert cards[:2] == [f"{lab}?course={course}" for lab in labs]
 
 
+@pytest.mark.slow
 def test_summary(browser, program, shop, assert_accessible):
     """A learner sees the rules when the lab is finished, and can print those of the course."""
     with serve(program) as server:

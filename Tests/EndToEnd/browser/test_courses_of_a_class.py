@@ -1,6 +1,10 @@
 """Two courses that share labs, and a learner who joins the wrong class first."""
 
+import pytest
+
 from .test_exam_release import follow
+
+pytestmark = pytest.mark.slow
 
 SHARED_LABS = ("elastic/consensus", "mongodb/removing-a-shard")
 FIRST, SECOND = "Learn sharding", "Operate a cluster"

@@ -10,6 +10,7 @@ from .samples import serve, write_lab
 LAB = Path(__file__).with_name("dashboard-lab.md").read_text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scripts", [True, False])
 def test_tabs(browser, program, tmp_path, assert_accessible, scripts):
     """A tab is no input, stays open, follows the sandbox, and fits a small laptop and a phone."""
@@ -89,6 +90,7 @@ playback: incident
 """
 
 
+@pytest.mark.slow
 def test_lines_log_and_playback(browser, program, tmp_path):
     """Each server has its own colour, downtime is a gap, and the log and the playback describe the symptom."""
     write_lab(tmp_path, SERVERS)

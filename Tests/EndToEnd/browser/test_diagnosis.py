@@ -70,6 +70,7 @@ def play(program, lines, *options):
     return program.run("run", "shop/first", "--case", "link", "--script", "-", *options, input=lines).stdout
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scripts", [True, False])
 def test_the_page_shows_the_question_after_the_right_answer(browser, program, tmp_path, scripts):
     write_lab(tmp_path, LAB)

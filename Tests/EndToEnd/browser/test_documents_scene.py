@@ -18,6 +18,7 @@ def learner_site(program_path, tmp_path_factory):
         yield server
 
 
+@pytest.mark.slow
 def test_a_run_draws_the_new_documents_and_one_can_be_opened(learner, assert_accessible):
     person = learner(width=1366, height=768)
     person.open("/labs/mongodb/modelling")

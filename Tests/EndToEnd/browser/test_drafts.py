@@ -47,6 +47,7 @@ def test_draft(person):
     wait_for_state(person, "Saved")
 
 
+@pytest.mark.slow
 def test_a_failed_save_is_retried(person):
     person.page.route(DRAFTS, lambda route: route.abort())
     write(person, "It is not sharded.", "Not saved. The server is not responding. Trying again")
@@ -59,6 +60,7 @@ def test_a_failed_save_is_retried(person):
     assert stored_text(person) == "It is not sharded."
 
 
+@pytest.mark.slow
 def test_next_and_finish_say_that_an_answer_is_cut(person):
     person.type(SOLUTION)
     # The task is done, but the question above it is not.
@@ -76,6 +78,7 @@ def test_next_and_finish_say_that_an_answer_is_cut(person):
     assert field(person).input_value() == "é" * 6001
 
 
+@pytest.mark.slow
 def test_responses_do_not_disturb_typing(person):
     write(person, "One three")
     with person.slow_network():
@@ -93,6 +96,7 @@ def test_responses_do_not_disturb_typing(person):
     assert "not saved" not in person.status
 
 
+@pytest.mark.slow
 def test_late_and_lost_responses_are_no_conflict(person):
     held = []
     person.page.route(DRAFTS, lambda route: held.append((route, route.fetch())))

@@ -35,6 +35,7 @@ def owner(person) -> str:
     return person.page.locator(CHUNK).get_attribute("aria-label").split(" on ")[1].split(",")[0]
 
 
+@pytest.mark.slow
 def test_with_a_mouse(person, screenshot):
     person.field("Command").fill("db.it")
     # The menu lists only the first three of the other shards.
@@ -51,6 +52,7 @@ def test_with_a_mouse(person, screenshot):
     assert owner(person) == "shard-01"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("width", [390, 1280])
 def test_with_a_finger(learner, width):
     person = learner(width=width, height=700, has_touch=True, is_mobile=True)
@@ -64,6 +66,7 @@ def test_with_a_finger(learner, width):
     assert not findings(person) + person.faults
 
 
+@pytest.mark.slow
 def test_other_drops_do_nothing(person):
     for target in (shard(1), "#s-router", "#text"):
         drag(person, CHUNK, target)
@@ -77,6 +80,7 @@ def test_other_drops_do_nothing(person):
     assert "Move it to shard-02" in person.page.locator(".part-menu.open").inner_text()
 
 
+@pytest.mark.slow
 def test_a_refused_move_shows_its_error(person):
     person.type('for (const member of ["a", "b", "c"]) faults.kill("shard-02-" + member)')
     drag(person, CHUNK, shard(2))
@@ -85,6 +89,7 @@ def test_a_refused_move_shows_its_error(person):
     assert owner(person) == "shard-01"
 
 
+@pytest.mark.slow
 def test_only_the_present_can_be_changed(person):
     chunk = "#" + person.page.locator(CHUNK).get_attribute("id")
     person.type(":try count=7")

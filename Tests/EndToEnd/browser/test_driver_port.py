@@ -4,6 +4,7 @@ import re
 import socket
 import struct
 
+import pytest
 from support.browser import LEARNER
 from support.waiting import TIMEOUT
 
@@ -23,6 +24,7 @@ def count_messages(port: int):
         assert connection.recv(4), "The driver port closed the connection."
 
 
+@pytest.mark.slow
 def test_external_commands(browser, program):
     """A learner can see on the page what their own program has sent."""
     with serve(program, "--driver-port", "0") as site:

@@ -96,6 +96,7 @@ def test_keyboard(learner, assert_accessible):
     assert not person.faults
 
 
+@pytest.mark.slow
 def test_without_scripts(learner):
     """A learner can solve both kinds, switch editors and tabs, and reset the code."""
     person = learner(width=1093, height=520, java_script_enabled=False)
@@ -118,6 +119,7 @@ def test_without_scripts(learner):
     assert "Passed, 2 of 2" in person.text
 
 
+@pytest.mark.slow
 def test_feedback(learner, assert_accessible):
     """Errors point to their line, differences are marked in words, and values stay text."""
     person = start(learner(width=1093, height=520))
@@ -138,6 +140,7 @@ def test_feedback(learner, assert_accessible):
     assert not person.faults
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_scripts", [True, False])
 def test_stages(learner, assert_accessible, has_scripts):
     """Each stage can be opened, and a run opens the one that fails or loses the last document."""
@@ -171,6 +174,7 @@ def test_stages(learner, assert_accessible, has_scripts):
     assert not person.faults
 
 
+@pytest.mark.slow
 def test_text_is_kept(learner):
     """Typed text survives responses, a reload and Reset, but not other code or another attempt."""
     person = start(learner())
@@ -198,6 +202,7 @@ def test_text_is_kept(learner):
     assert not person.faults
 
 
+@pytest.mark.slow
 def test_phone_and_review(browser, program):
     """On a phone, Continue is beside the verdict. Staff see the code of each run, and cannot change it."""
     write_lab(program.folder, LAB)

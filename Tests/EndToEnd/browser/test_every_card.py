@@ -4,14 +4,13 @@ import pytest
 from support.accessibility import findings
 from support.browser import Person
 from support.program import Program
-from support.slow import slow_except
 
 from .layout import clutter
 from .samples import bundled_labs, serve
 
 
 def pytest_generate_tests(metafunc):
-    labs = slow_except(bundled_labs(), ["scale-up/execute"])
+    labs = [pytest.param(lab, marks=pytest.mark.slow) for lab in bundled_labs()]
     metafunc.parametrize("lab", metafunc.config.getoption("lab") or labs)
 
 

@@ -3,7 +3,6 @@
 import pytest
 from support.accessibility import findings
 from support.browser import Person
-from support.slow import slow_except
 
 from .layout import LONG_REPLY, TEXT_PROBLEMS, clutter, out_of_view, resize, unreadable, visible_lines
 from .samples import bundled_labs
@@ -25,8 +24,9 @@ def content_problems(person: Person) -> list[str]:
     return [problem for scene in scenes for problem in scene.evaluate(TEXT_PROBLEMS)] + findings(person)
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(900)
-@pytest.mark.parametrize("lab", slow_except(bundled_labs(), ["mongodb/connection-pools"]))
+@pytest.mark.parametrize("lab", bundled_labs())
 def test_every_step(learner, screenshot, lab):
     """A learner can see tasks, scene and shell together in every step, and read the scene and a long reply."""
     person = learner()

@@ -205,7 +205,6 @@ def test_conflicts(exam, start, other_computer):
     eventually(lambda: field(old).input_value() == "From the second window.", "the first window to follow")
 
 
-@pytest.mark.slow
 def test_typing_until_the_field_locks(exam, start):
     person = start("Hurried")
     exam.end_in(8)
@@ -217,7 +216,6 @@ def test_typing_until_the_field_locks(exam, start):
     assert exam.answers() == {"Hurried": text}
 
 
-@pytest.mark.slow
 def test_time_that_is_added_in_the_last_seconds(exam, start):
     person = start("Extended")
     exam.end_in(10)
@@ -227,7 +225,6 @@ def test_time_that_is_added_in_the_last_seconds(exam, start):
     eventually(lambda: seconds_left(person) > 500, "the added time", timeout=15)
 
 
-@pytest.mark.slow
 def test_old_tab_in_conflict_at_the_end(exam, start, other_computer):
     old = start("Two tabs")
     write(other_computer(old), GOOD)

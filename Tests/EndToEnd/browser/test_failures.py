@@ -9,6 +9,8 @@ from support.program import Program
 from .layout import clutter
 from .samples import serve, write_lab
 
+pytestmark = pytest.mark.slow
+
 LAB = Path(__file__).with_name("failures-lab.md").read_text()
 
 

@@ -61,6 +61,7 @@ def person(learner):
     return person
 
 
+@pytest.mark.slow
 def test_unreadable_answer(person):
     """The message appears at the field, and the corrected answer earns all points."""
     person.field("Blank 1").fill('"a')

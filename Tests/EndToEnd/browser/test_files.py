@@ -9,6 +9,8 @@ from support.program import Program
 
 from .samples import serve, write_lab
 
+pytestmark = pytest.mark.slow
+
 PATH = "/labs/shop/first"
 
 

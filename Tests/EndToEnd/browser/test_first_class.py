@@ -52,6 +52,7 @@ def new_site(program):
         yield server
 
 
+@pytest.mark.slow
 def test_the_lesson(browser, new_site, screenshot, assert_accessible):
     staff = browser.person(new_site.address, height=720, cards=True)
     page = staff.page
@@ -122,6 +123,7 @@ def test_computed_advice_is_listed_without_figures_or_typed_text(program):
             staff.request("GET", re.sub(r"mistake=\d+", f"mistake={number}", link), status=404)
 
 
+@pytest.mark.slow
 def test_errors_count_by_kind_and_untouched_tasks_do_not(shared_site):
     for number, kind in enumerate(["hash", "Rude"]):
         work(shared_site, number, "mongodb/shard-keys", ":answer 1", ":1", ":check",
@@ -135,6 +137,7 @@ def test_errors_count_by_kind_and_untouched_tasks_do_not(shared_site):
     assert listed(queries) == [(1, "The code has a syntax error."), (1, "The query returns too many results.")]
 
 
+@pytest.mark.slow
 def test_exercises_in_the_guide_the_demo_and_the_results(browser, shared_site, screenshot):
     starter, query = 'db.orders.find({ status: "open" })', ':code 2 db.orders.find({ status: "paid", total: { %s: 60 } })'
     work(shared_site, 1, "mongodb/documents", f":code 1 {starter}", query % "$gt", query % "$gte")
@@ -177,6 +180,7 @@ def test_exercises_in_the_guide_the_demo_and_the_results(browser, shared_site, s
     assert staff.page.locator("#editor-1 textarea").input_value() == solution
 
 
+@pytest.mark.slow
 def test_a_typical_mistake_gets_the_advice_that_it_names(program):
     write_lab(program.folder, LAB + """
 ```check "One item"

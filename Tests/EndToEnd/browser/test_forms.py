@@ -47,6 +47,7 @@ db.items.insertMany([{ size: 1 }, { size: 2 }])
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scripts", [True, False])
 def test_forms_and_charts(browser, program, tmp_path, assert_accessible, scripts):
     """A form adds to the present state, keeps refused values, and treats text as data. Charts become tabs."""

@@ -86,6 +86,7 @@ def test_with_a_mouse(person, assert_accessible):
     expect(person.page.locator("#s-handle-size")).to_have_text("00:30, 3 nodes")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("width", "height"), [(1366, 768), (1093, 520)])
 def test_a_handle_stays_under_the_pointer(learner, width, height):
     """Neither the table of tries, nor its further rows, nor a long reply moves the drawing."""
@@ -100,6 +101,7 @@ def test_a_handle_stays_under_the_pointer(learner, width, height):
         assert knob(person, "size") == pytest.approx(end, abs=1.5)
 
 
+@pytest.mark.slow
 def test_a_missed_drag_selects_nothing(person):
     mouse, labels = (
         person.page.mouse,
@@ -112,6 +114,7 @@ def test_a_missed_drag_selects_nothing(person):
     assert person.page.evaluate("getSelection().toString()") == ""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("width", [390, 1280])
 def test_with_a_finger(learner, width):
     person = learner(width=width, height=700, has_touch=True, is_mobile=True)
@@ -129,6 +132,7 @@ def test_with_a_finger(learner, width):
     assert not person.faults
 
 
+@pytest.mark.slow
 def test_with_the_keyboard(person):
     changes = {}
     for name, keys in {"most": "U", "length": "RR", "pause": "R", "size": "RRU"}.items():
@@ -141,6 +145,7 @@ def test_with_the_keyboard(person):
         expect(handle).to_be_focused()
 
 
+@pytest.mark.slow
 def test_a_slider_moves_its_handle(person):
     end = moved(person, "size", 5, 0)
     person.page.locator("#controls").get_by_role("slider", name="Time").press("ArrowRight")
@@ -148,6 +153,7 @@ def test_a_slider_moves_its_handle(person):
     expect_try(person, time="00:35")
 
 
+@pytest.mark.slow
 def test_a_handle_stays_within_its_range(person):
     limit = moved(person, "size", -20, 3)
     hold(person, "size", -28, 6)
@@ -159,6 +165,7 @@ def test_a_handle_stays_within_its_range(person):
     expect_try(person)
 
 
+@pytest.mark.slow
 def test_quick_drags_show_only_the_last_result(person):
     with person.slow_network():
         for _ in range(3):
@@ -169,6 +176,7 @@ def test_quick_drags_show_only_the_last_result(person):
     expect(person.page.locator("#s-handle-size")).to_have_text("00:30, 6 nodes")
 
 
+@pytest.mark.slow
 def test_without_scripts_a_time_is_typed(learner):
     person = learner(java_script_enabled=False)
     person.open(PATH)
@@ -208,6 +216,7 @@ def test_lint_names_a_faulty_handle(program, name):
     assert message in " ".join((result.stdout + result.stderr).split())
 
 
+@pytest.mark.slow
 def test_ordering_shards_in_the_load_test(browser, site):
     person = browser.person(site.address, name="Ada")
     person.open("/labs/scale-out/execute")

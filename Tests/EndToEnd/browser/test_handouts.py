@@ -1,6 +1,7 @@
 """Exported handouts, opened from disk."""
 
 
+import pytest
 from support.accessibility import findings
 from support.first_lab import LAB_ID
 
@@ -32,6 +33,7 @@ def test_handout(browser, program, tmp_path):
     assert not cut, f"This is clipped in print: {cut}"
 
 
+@pytest.mark.slow
 def test_command_lines_have_their_own_prompt(browser, program, tmp_path):
     program.output("export", "mongodb/sharded-cluster", "--answers", "-o", "site")
     person = browser.person((tmp_path / "site").as_uri() + "/")

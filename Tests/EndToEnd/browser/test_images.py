@@ -41,6 +41,7 @@ def follow_changes(person, image: Path):
     frame.locator("img[alt='A shelf'][width='30']").wait_for()
 
 
+@pytest.mark.slow
 def test_images(browser, program, tmp_path, assert_accessible):
     """A learner can see an image at full size, and active content in an SVG is blocked."""
     image = write_lab(tmp_path, LAB.replace("Insert one item.", "![A shelf](shelf.svg)")).with_name("shelf.svg")

@@ -62,6 +62,7 @@ This is what happened.
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scripts", [True, False])
 def test_incident(browser, program, tmp_path, scripts):
     """It starts by itself, or with Play without scripts, and its last frame stays."""

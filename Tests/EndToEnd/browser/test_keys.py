@@ -20,6 +20,7 @@ def upload(person, tmp_path, count):
     person.page.get_by_label("Your own export").set_input_files(tmp_path / "orders.json")
 
 
+@pytest.mark.slow
 def test_the_home_page_leads_to_the_sample(learner, assert_accessible):
     person = learner()
     person.open("/")
@@ -60,6 +61,7 @@ def test_an_upload_expires(browser, site, tmp_path):
     assert not folder.exists()
 
 
+@pytest.mark.slow
 def test_the_page_has_the_indexes_and_commands_of_the_command(learner, program, tmp_path):
     person = learner(permissions=["clipboard-read", "clipboard-write"])
     page = person.page
@@ -80,6 +82,7 @@ def test_the_page_has_the_indexes_and_commands_of_the_command(learner, program, 
     assert page.evaluate("navigator.clipboard.readText()").splitlines() == key["commands"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("unique", ["a", "a, n"])
 def test_the_sandbox_takes_extreme_values_and_has_the_indexes(learner, tmp_path, unique):
     values = [f"{n} " + "x" * 9000 for n in range(30)] + [MinKey(), MaxKey()] * (1 if unique == "a" else 10)

@@ -52,6 +52,7 @@ def test_many_tasks(browser, program, tmp_path):
         assert scene.evaluate(TEXT_PROBLEMS), "The test for overlapping texts finds nothing."
 
 
+@pytest.mark.slow
 def test_scene_fills_its_panel(learner):
     """A learner can see a drawing that uses its panel, in small and large windows."""
     person = learner()
@@ -68,6 +69,7 @@ def test_scene_fills_its_panel(learner):
         assert scene.evaluate(TEXT_PROBLEMS) == []
 
 
+@pytest.mark.slow
 def test_short_windows(learner):
     """A learner can read a few lines of output in a short window."""
     person = learner()
@@ -78,6 +80,7 @@ def test_short_windows(learner):
         assert visible_lines(person) >= 5, f"At {width} x {height} the answer is cut."
 
 
+@pytest.mark.slow
 def test_a_long_reply_enlarges_the_shell(learner):
     """The space goes to the shell for a long reply, and back to the scene when the learner turns to it."""
     person = learner(width=1366, height=768)
@@ -91,6 +94,7 @@ def test_a_long_reply_enlarges_the_shell(learner):
     assert visible_lines(person) < lines
 
 
+@pytest.mark.slow
 def test_a_low_window_takes_turns(learner):
     """The figures and the playback's row give way to a long reply, until the learner turns to the stage."""
     person = learner(width=1093, height=520)
@@ -110,6 +114,7 @@ def test_a_low_window_takes_turns(learner):
     person.tab_to(person.page.locator(".waits button").first)
 
 
+@pytest.mark.slow
 def test_the_log_stays_where_the_learner_has_scrolled(learner):
     """A change of the panes keeps its position, and the next reply is shown as usual."""
     person = learner(width=1366, height=768)
@@ -124,6 +129,7 @@ def test_the_log_stays_where_the_learner_has_scrolled(learner):
     assert person.sees(log.locator(".typed").last)
 
 
+@pytest.mark.slow
 def test_resizing(learner):
     """A learner can resize the panes with the mouse and the keyboard, and keep their sizes."""
     person = learner(width=1366, height=768)
@@ -160,6 +166,7 @@ def test_resizing(learner):
     assert sizes()[1] == height, "Enter does not reset the size."
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("key", ["ArrowUp", "ArrowDown"])
 def test_a_resized_stage_keeps_its_size(learner, key):
     person = learner(width=1366, height=768)
@@ -176,6 +183,7 @@ def test_a_resized_stage_keeps_its_size(learner, key):
         assert not unreadable(person)
 
 
+@pytest.mark.slow
 def test_feedback(learner):
     """A learner can see a hint, the explanation, the next button and a new chart without searching for them."""
     person = learner(width=1366, height=768)
@@ -192,6 +200,7 @@ def test_feedback(learner):
     assert person.sees(person.page.get_by_role("heading", name="Step 2")), "The next step does not begin in view."
 
 
+@pytest.mark.slow
 def test_on_a_phone(learner):
     """A learner can keep the scene and the main button in view on a phone, and see answers without scrolling."""
     person = learner(**PHONE)

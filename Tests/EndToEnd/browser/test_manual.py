@@ -1,6 +1,9 @@
 """The built-in manual."""
 
+import pytest
 
+
+@pytest.mark.slow
 def test_an_instructor_looks_up_the_rules_of_an_exam(browser, shared_site, assert_accessible):
     person = browser.person(shared_site.address)
     person.open(shared_site.instructor_link)

@@ -45,6 +45,7 @@ def seconds(person) -> int:
     return 60 * minutes + rest
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_scripts", [True, False])
 def test_a_try_shows_its_deciding_moment(start, has_scripts):
     person = start(java_script_enabled=has_scripts)
@@ -62,6 +63,7 @@ def test_a_try_shows_its_deciding_moment(start, has_scripts):
     assert f"at {time} of {person.clock}." in text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_scripts", [True, False])
 def test_a_menu_of_an_earlier_moment_only_fills_the_shell(start, has_scripts):
     person = start(":try count=7", java_script_enabled=has_scripts)
@@ -72,6 +74,7 @@ def test_a_menu_of_an_earlier_moment_only_fills_the_shell(start, has_scripts):
     assert len(person.answers) == 1
 
 
+@pytest.mark.slow
 def test_the_moment_returns_after_the_playback(start, assert_accessible, screenshot):
     person = start(":try count=9")
     person.press("Next event")
@@ -84,6 +87,7 @@ def test_the_moment_returns_after_the_playback(start, assert_accessible, screens
     assert_accessible(person, "A deciding moment")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("line", "count"), [(":try count=1", 30), ("db.items.insertOne({ n: 1 })", 31), (":undo", 30)])
 def test_the_present_is_shown_without_a_moment(start, line, count):
     person = start(":try count=7", line)
@@ -110,6 +114,7 @@ def test_mistakes_in_when_are_reported(program):
     assert "`when` is never true" not in report(["test", "--strict"], "${count} > 1")
 
 
+@pytest.mark.slow
 def test_going_back_shows_the_current_settings(start):
     person = start()
     person.page.locator("#controls label", has_text="7").click()
@@ -120,6 +125,7 @@ def test_going_back_shows_the_current_settings(start):
     assert person.page.locator("#controls :checked").input_value() == "9"
 
 
+@pytest.mark.slow
 def test_a_reopened_step_shows_its_own_scene(start, assert_accessible, screenshot):
     person = start(":try count=9", "db.items.insertOne({ n: 1 })", 'wait("1m")')
     page, end = person.page, person.clock
@@ -137,6 +143,7 @@ def test_a_reopened_step_shows_its_own_scene(start, assert_accessible, screensho
     assert note(person) == ""
 
 
+@pytest.mark.slow
 def test_a_task_keeps_its_example_and_leads_to_the_shell(start):
     person = start(":next", cards=True)
     person.press("Run line 1")
@@ -152,6 +159,7 @@ def test_a_task_keeps_its_example_and_leads_to_the_shell(start):
     assert person.page.locator("#command:focus").count()
 
 
+@pytest.mark.slow
 def test_the_shell_cuts_no_line_in_half(start):
     for height in (650, 768):
         person = start(":try count=7", width=1366, height=height, cards=True)

@@ -6,6 +6,8 @@ from support.first_lab import PATH
 
 from .layout import SMALLEST_TEXT, TEXT_PROBLEMS
 
+pytestmark = pytest.mark.slow
+
 PHONE = {"has_touch": True, "is_mobile": True}
 PHONE_BROWSER = "Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 Chrome/130.0.0.0 Mobile Safari/537.36"
 NARROW = "#scene > svg.narrow"
@@ -25,7 +27,7 @@ def assert_readable(person: Person, when: str) -> None:
     assert not scene.evaluate(TEXT_PROBLEMS), f"{scene.evaluate(TEXT_PROBLEMS)} {when}."
 
 
-@pytest.mark.parametrize(("width", "height"), [pytest.param(390, 844, marks=pytest.mark.slow), (360, 640)])
+@pytest.mark.parametrize(("width", "height"), [(390, 844), (360, 640)])
 def test_text_size(learner, width, height):
     """A learner can read the scene on a phone, also during a playback, and has room for the card."""
     person = learner(width=width, height=height, reduced_motion="no-preference", **PHONE)

@@ -33,6 +33,7 @@ def test_the_terminal_counts_only_required_labs(program):
     assert "complete: 2 of 2 labs, 12 points." in extra
 
 
+@pytest.mark.slow
 def test_a_lab_outside_a_course_offers_the_optional_one_and_the_next(program):
     shown = program.output("run", "shop/first", "--learner", LEARNER, "--script", "-", input=SOLVE)
     assert "Optional in the course shops: shardlab run shop/extra" in " ".join(shown.split())

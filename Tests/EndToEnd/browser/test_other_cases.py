@@ -59,6 +59,7 @@ def test_the_next_case_is_unseen_unnamed_and_unguided(browser, program, tmp_path
         assert len(set(seen)) == len(CASES)
 
 
+@pytest.mark.slow
 def test_staff_can_choose_the_next_case_by_name(browser, program, tmp_path):
     write_lab(tmp_path, LAB)
     with serve(program, *SHARED) as site:
@@ -73,6 +74,7 @@ def test_staff_can_choose_the_next_case_by_name(browser, program, tmp_path):
         assert finish(instructor) == first
 
 
+@pytest.mark.slow
 def test_previewing_a_case(browser, program, tmp_path):
     """A preview starts with the case that is named, and links to the others."""
     with Server(program, "preview", write_lab(tmp_path, LAB), "--case", "fan") as preview:

@@ -34,6 +34,7 @@ def test_queued_input_is_announced(learner):
     assert "42" in person.status
 
 
+@pytest.mark.slow
 def test_playback_is_offered_when_the_server_is_busy(browser, program):
     """The learner sees the result at once, and the playback waits its turn when they ask for it."""
     count = max(4, len(os.sched_getaffinity(0)))

@@ -22,6 +22,7 @@ SEND = """async (fields) => {
 STEP = ["1 + 1", ":hint", "print('<!--part x--><!--end--><!--version--> $&')", ":solution run", ":check", ":next"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("lab", ["scale-out/overview", "patterns/load-balancing"])
 def test_completed_page_equals_a_fresh_load(learner, lab):
     person = learner()

@@ -69,6 +69,7 @@ def press(person, key):
         content.dataset.step, content.dataset.version, document.querySelector('#text [aria-current]')?.id]""")
 
 
+@pytest.mark.slow
 def test_a_clicker_presents_the_first_lab(learner, screenshot):
     person = learner(height=720, cards=True)
     person.open(f"{PATH}?mode=demo")
@@ -108,6 +109,7 @@ def letters(person):
     return "".join(text for text in texts if text.isupper())
 
 
+@pytest.mark.slow
 def test_options_keep_their_letters_when_the_answer_is_revealed(browser, program):
     write_lab(program.folder, VOTE)
     with serve(program) as server:
@@ -128,6 +130,7 @@ def test_options_keep_their_letters_when_the_answer_is_revealed(browser, program
         assert letters(person) == ""
 
 
+@pytest.mark.slow
 def test_a_played_mistake_shows_its_card_its_collection_and_its_advice(learner, screenshot):
     person = learner(height=720, cards=True)
     person.open("/labs/mongodb/shard-keys?mode=demo&present=1&mistake=2")
@@ -138,6 +141,7 @@ def test_a_played_mistake_shows_its_card_its_collection_and_its_advice(learner, 
     assert "all of shop.by_hash" in person.page.locator("#scene > svg").get_attribute("aria-label")
 
 
+@pytest.mark.slow
 def test_the_demo_plays_the_suggested_tries(learner, screenshot):
     person = learner(height=720, cards=True)
     person.open("/labs/mongodb/shard-keys?mode=demo&present=2")
@@ -149,6 +153,7 @@ def test_the_demo_plays_the_suggested_tries(learner, screenshot):
     assert tries.all_text_contents() == [f'{{ {field}: "hashed" }}' for field in ("number", "zip", "payment")]
 
 
+@pytest.mark.slow
 def test_a_mistake_before_the_solution(learner, screenshot, assert_accessible):
     person = learner(height=720, cards=True)
     person.open(f"{PATH}?mode=demo")
@@ -201,6 +206,7 @@ def test_no_link_from_the_projector_shows_a_name(browser, shared_site, assert_ac
     staff.page.get_by_text(NAME).wait_for()
 
 
+@pytest.mark.slow
 def test_enter_presents_at_a_terminal(program):
     with Terminal.running(program, "run", LAB_ID, "--mode", "demo") as terminal:
 

@@ -1,5 +1,6 @@
 """Previewing and reloading a lab while it is being written."""
 
+import pytest
 from support.browser import LEARNER
 from support.server import Server
 
@@ -27,6 +28,7 @@ def test_preview_reloads_on_save(browser, program, tmp_path, assert_accessible):
         assert_accessible(person, "The preview")
 
 
+@pytest.mark.slow
 def test_blanks(browser, program, tmp_path):
     """A learner can fill a blank, see a syntax error in it at once, and reveal its answer."""
     write_lab(tmp_path, LAB)
@@ -47,6 +49,7 @@ def test_blanks(browser, program, tmp_path):
         assert "1 of 1 done" in person.status, f"The line does not run with its blank: {person.status}"
 
 
+@pytest.mark.slow
 def test_new_attempt_uses_the_edited_lab(browser, program, tmp_path):
     """A learner gets the last saved version of a lab without a server restart."""
     write_lab(tmp_path, LAB)

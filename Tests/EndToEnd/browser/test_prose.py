@@ -1,5 +1,6 @@
 """A lab's Markdown on the page."""
 
+import pytest
 from support.accessibility import findings
 from support.browser import LEARNER
 
@@ -47,6 +48,7 @@ sh.status()
 ENHANCEMENTS = "---\ntitle: Operations\n---\n\n## ops.background\n\nRanges move one at a time.\n"
 
 
+@pytest.mark.slow
 def test_prose(browser, program, tmp_path):
     """A learner can unfold parts of a text, follow its links and copy its code."""
     topic = tmp_path / "labs/ops"

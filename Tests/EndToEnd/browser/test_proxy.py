@@ -3,6 +3,7 @@
 import shlex
 from urllib.parse import urlsplit
 
+import pytest
 from support.browser import PROXY_HOST
 from support.program import free_port
 from support.proxy import example, nginx
@@ -12,6 +13,7 @@ from .samples import serve
 LAB = "labs/scale-out/overview"
 
 
+@pytest.mark.slow
 def test_behind_nginx(browser, program, tmp_path):
     """A learner can work behind a proxy with TLS and a path prefix."""
     port = free_port()

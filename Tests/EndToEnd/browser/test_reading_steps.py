@@ -40,6 +40,7 @@ text: tea
 INSERT = "db.items.insertOne({ _id: %d })"
 
 
+@pytest.mark.slow
 def test_the_main_button_runs_the_remaining_commands_up_to_an_error(program, browser):
     write_lab(program.folder, LAB % (INSERT % 1))
     with serve(program) as site:
@@ -72,6 +73,7 @@ def test_a_script_is_not_asked_and_code_blocks_have_their_values(program):
     assert "asked: tea" in text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("width", [1366, 390])
 def test_a_plain_replica_set_is_drawn_without_routers(program, browser, screenshot, width):
     lab = write_lab(program.folder, """---

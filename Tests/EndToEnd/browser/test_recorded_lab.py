@@ -9,6 +9,8 @@ from support.static import serve_files
 from .pointer import drag
 from .recorded import LAPTOP, PHONE, RecordingVisitor
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module")
 def first_step(program_path, tmp_path_factory):

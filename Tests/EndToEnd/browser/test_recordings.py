@@ -101,12 +101,14 @@ def test_reports_what_it_left_out(report):
     assert "shop/first:2: card 1, an answer" in report
 
 
+@pytest.mark.slow
 def test_millions_of_settings_stay_within_the_limit(author, report):
     texts = [gzip.decompress(file.read_bytes()).decode() for file in author.folder.glob("site/recording/data/*")]
     tries = [request for text in texts for request in re.findall(r'"try[ \d]+":', text)]
     assert 6 < len(tries) <= 48
 
 
+@pytest.mark.slow
 def test_records_controls_whose_settings_overflow_an_integer(program):
     choices = ",".join(f"{{value: {value}}}" for value in range(1500))
     settings = "".join(f"  - {{ name: {name}, label: L, choice: [{choices}], solution: 1 }}\n" for name in "abcdef")
@@ -119,6 +121,7 @@ def test_records_controls_whose_settings_overflow_an_integer(program):
     assert (program.folder / "site/index.html").exists()
 
 
+@pytest.mark.slow
 def test_another_folder_gives_the_same_bytes(author, report, program):
     write(program.folder)
     program.output(*RECORD, "other", env={"USER": "somebody"})
@@ -128,6 +131,7 @@ def test_another_folder_gives_the_same_bytes(author, report, program):
     assert not any(str(program.folder.parent).encode() in text for text in texts)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("arguments", "message"), [
     (["shop/first", "--playable"], "the solution of step 1 does not pass"),
     (["shop/first", "--playable", "--learner", "Ada"], "cannot use --learner"),
@@ -158,6 +162,7 @@ def test_replaces_only_its_own_files(program):
     assert not (program.folder / "site/recording/data/outdated.gz").exists()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("arguments", [["shop/first:2", "--playable"], ["shop/first"]])
 def test_a_first_export_keeps_the_files_of_a_new_repository(program, arguments):
     write(program.folder)
@@ -171,6 +176,7 @@ def test_a_first_export_keeps_the_files_of_a_new_repository(program, arguments):
     assert files.items() <= contents(site).items()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("arguments", [["shop/first:2", "--playable"], ["shop/first"]])
 def test_an_interrupted_export_leaves_nothing_to_publish(program, arguments):
     write(program.folder)
@@ -185,6 +191,7 @@ def test_an_interrupted_export_leaves_nothing_to_publish(program, arguments):
     assert (site / "index.html").exists()
 
 
+@pytest.mark.slow
 def test_a_try_looks_as_on_a_server(browser, author, address):
     recorded = RecordingVisitor(browser, address, **PHONE)
     recorded.open("/site/")
@@ -200,6 +207,7 @@ def test_a_try_looks_as_on_a_server(browser, author, address):
     expect(recorded.page.locator("#entries")).to_contain_text(MARKUP)
 
 
+@pytest.mark.slow
 def test_a_handle_and_a_coarse_slider_run_tries(browser, address):
     visitor = RecordingVisitor(browser, address)
     visitor.open("/site/")
@@ -218,6 +226,7 @@ def test_a_handle_and_a_coarse_slider_run_tries(browser, address):
     expect(visitor.page.locator("#tries tbody tr")).to_have_count(2)
 
 
+@pytest.mark.slow
 def test_a_steps_link_works_in_another_sites_frame(browser, author, address):
     (author.folder / "blog.html").write_text(
         f'<link rel="icon" href="data:,"><iframe src="{address}/site/#shop/first:2" width="1200" height="700"></iframe>')
@@ -234,6 +243,7 @@ def test_a_steps_link_works_in_another_sites_frame(browser, author, address):
     assert not person.faults
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("permissions", "text"), [
     ("allow-scripts allow-same-origin", "Add allow-forms"),
     ("allow-scripts allow-same-origin allow-forms", "Plan the hour"),
@@ -246,6 +256,7 @@ def test_a_sandboxed_frame_needs_forms(browser, author, address, permissions, te
     person.faults.clear()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("target", ["#main-button", ".steps li:last-child a"], ids=["button", "link"])
 def test_an_open_page_asks_for_a_reload_after_another_export(browser, program, target):
     lab = "---\ntitle: Sums\n---\n" + "".join(f"\n## Step {n}\n\n```quiz\nask: Sum?\ntext: one\n```\n" for n in "ab")
@@ -267,6 +278,7 @@ def test_an_open_page_asks_for_a_reload_after_another_export(browser, program, t
         expect(visitor.person.card).to_contain_text("Total?")
 
 
+@pytest.mark.slow
 def test_a_files_blanks_cannot_be_edited(browser, program):
     write_lab(program.folder, "---\ntitle: A file\n---\n\n## Fill it in\n\n```fill a.conf\nw = {{majority | most}}\n```\n")
     assert "card 1, a file's blanks" in program.output(*RECORD, "site")
@@ -290,6 +302,7 @@ def test_plays_the_solutions_of_editors(browser, program, rng):
         visitor.walk(rng, per_card=1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_file", [False, True], ids=["without scripts", "as a file"])
 def test_says_what_it_needs(browser, author, address, is_file):
     person = browser.person(address, thumbnails=True, java_script_enabled=is_file)

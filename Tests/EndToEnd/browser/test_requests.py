@@ -50,6 +50,7 @@ def view(person):
     return person.page.locator("#scene .view:visible")
 
 
+@pytest.mark.slow
 def test_the_time_chart_chooses_the_moment(learner, assert_accessible):
     person = learner(width=1366, height=768)
     person.open(PATH)
@@ -73,6 +74,7 @@ def test_the_time_chart_chooses_the_moment(learner, assert_accessible):
     assert not person.faults
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_scripts", [True, False])
 def test_a_row_opens_with_the_pointer_and_the_keyboard(learner, has_scripts):
     person = learner(java_script_enabled=has_scripts)
@@ -90,6 +92,7 @@ def test_a_row_opens_with_the_pointer_and_the_keyboard(learner, has_scripts):
     expect(view(person)).to_have_count(1)
 
 
+@pytest.mark.slow
 def test_a_card_opens_the_tab_and_the_next_one_closes_it(learner):
     person = learner(cards=True)
     person.open(PATH)
@@ -99,6 +102,7 @@ def test_a_card_opens_the_tab_and_the_next_one_closes_it(learner):
     expect(person.page.locator("#scene > [data-scene=services]")).to_be_visible()
 
 
+@pytest.mark.slow
 def test_a_prediction_opens_on_the_moment_that_decided_it(browser, program):
     write_lab(program.folder, LAB.replace("The shop is calm.\n", PREDICTION))
     with serve(program, *SHARED) as site:
@@ -110,6 +114,7 @@ def test_a_prediction_opens_on_the_moment_that_decided_it(browser, program):
         expect(person.page.locator("#on-fork")).to_be_visible()
 
 
+@pytest.mark.slow
 def test_a_failed_check_opens_on_the_harm(learner):
     person = learner()
     person.open(PATH)
@@ -132,6 +137,7 @@ def test_a_terminal_prints_requests_unless_they_reveal_a_case(program, cases, ex
     assert expected in result.stdout + result.stderr
 
 
+@pytest.mark.slow
 def test_a_recording_has_the_tab_without_its_playback(browser, program):
     write_lab(program.folder, LAB)
     program.output("export", "shop/first", "--playable", "-o", "site")
@@ -154,6 +160,7 @@ def test_a_hidden_case_has_no_tab(browser, program):
         expect(person.page.locator("#scene-tabs")).to_have_count(0)
 
 
+@pytest.mark.slow
 def test_an_author_opens_the_requests_for_a_step_or_from_advice(browser, program, tmp_path):
     check = 'traffic.throughput("pages") > 100   // [Pages](watch:requests) are rare.'
     text = LAB.replace("rush() > 0.9   // Pages fail.", check).replace("[Each row](watch:requests)", "Each row")

@@ -67,6 +67,7 @@ def learner_site(program_path, tmp_path_factory):
         yield server
 
 
+@pytest.mark.slow
 def test_the_task_list_undoes_exactly_the_change(learner, assert_accessible):
     person = learner()
     person.open("/labs/shop/first")

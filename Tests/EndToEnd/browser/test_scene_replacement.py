@@ -61,6 +61,7 @@ This step has a scene.
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scripts", [True, False])
 def test_replacement(browser, program, tmp_path, assert_accessible, scripts):
     """The picture follows each command, fits its place, and gives way to the next step's."""

@@ -1,5 +1,6 @@
 """Terms that put a part of the scene in the spotlight."""
 
+import pytest
 from support.browser import LEARNER
 
 from .samples import serve, write_lab
@@ -28,6 +29,7 @@ sh.addShard("north")
 """
 
 
+@pytest.mark.slow
 def test_spotlight(browser, program, tmp_path):
     """The current card lights its parts, also in a playback, and a term under the pointer only its own."""
     from playwright.sync_api import expect

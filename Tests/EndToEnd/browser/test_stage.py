@@ -44,6 +44,7 @@ def test_playback(learner):
     assert not person.faults
 
 
+@pytest.mark.slow
 def test_events(learner):
     """A learner can step through the events of a wait with reduced motion, and read why a range moved."""
     person = learner()
@@ -63,6 +64,7 @@ def test_events(learner):
     assert person.page.locator("#scene").text_content() == end, "The playback does not end with the present."
 
 
+@pytest.mark.slow
 def test_fork(learner):
     """A learner can see what happened inside a fork."""
     person = learner()
@@ -90,6 +92,7 @@ def test_menu(learner):
     assert not person.faults
 
 
+@pytest.mark.slow
 def test_the_caption_is_announced(learner):
     """A screen reader says the scene's new sentence, but not that of every frame."""
     person = learner(reduced_motion="no-preference")
@@ -103,6 +106,7 @@ def test_the_caption_is_announced(learner):
     assert caption.get_attribute("aria-live") == "polite"
 
 
+@pytest.mark.slow
 def test_the_table_covers_no_focus(learner):
     """While the table is open, the Tab key skips what is behind it."""
     person = learner(width=1366, height=768)
@@ -118,6 +122,7 @@ def test_the_table_covers_no_focus(learner):
     person.tab_to(person.page.locator("#scene .part").first)
 
 
+@pytest.mark.slow
 def test_without_scripts(learner):
     """A learner can use the scene's menus and the playback without scripts."""
     person = learner(java_script_enabled=False)

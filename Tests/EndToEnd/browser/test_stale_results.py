@@ -1,8 +1,11 @@
 """A result is shown only where it belongs, and only while it is true."""
 
+import pytest
 from support.browser import LEARNER
 
 from .samples import LAB, serve, write_lab
+
+pytestmark = pytest.mark.slow
 
 FORM = """
 ```controls

@@ -76,6 +76,7 @@ def test_the_page_grows_with_the_cards(start):
     assert not person.faults
 
 
+@pytest.mark.slow
 def test_typing_ahead_reveals_what_it_affects(start):
     person = start(cards=True)
     person.type('sh.splitAt("shop.items", { name: "Cap" })')
@@ -84,6 +85,7 @@ def test_typing_ahead_reveals_what_it_affects(start):
     assert "clock" in shown(person)
 
 
+@pytest.mark.slow
 def test_a_typed_change_offers_the_wait(start):
     person = start()
     person.type('sh.splitAt("shop.items", { name: "Cap" })')
@@ -93,6 +95,7 @@ def test_a_typed_change_offers_the_wait(start):
     assert not person.button("Wait 10s").count()
 
 
+@pytest.mark.slow
 def test_one_undo_reverts_an_action_and_its_wait(start):
     person = start()
     split(person, "Cap").press("ArrowRight")
@@ -107,6 +110,7 @@ def test_one_undo_reverts_an_action_and_its_wait(start):
     assert person.clock == "0:00:00"
 
 
+@pytest.mark.slow
 def test_a_chunk_can_be_dragged_from_the_key_axis(start):
     person = start()
     split(person, "Mug").click()
@@ -116,6 +120,7 @@ def test_a_chunk_can_be_dragged_from_the_key_axis(start):
     assert split(person, "Tea").count()
 
 
+@pytest.mark.slow
 def test_tiles_return_if_a_move_fails(start):
     person = start(width=390, height=740)
     person.page.locator(".scene.narrow").wait_for()
@@ -130,6 +135,7 @@ def test_tiles_return_if_a_move_fails(start):
     assert is_over(person, TEA, "#s-shard-01")
 
 
+@pytest.mark.slow
 def test_tiles_travel(start):
     person = start(reduced_motion="no-preference")
     page = person.page
@@ -150,6 +156,7 @@ def test_tiles_travel(start):
     assert not person.faults
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_scripts", [True, False])
 def test_running_a_line_again_takes_a_second_action(start, has_scripts):
     person = start(java_script_enabled=has_scripts)

@@ -64,6 +64,7 @@ def finish_step(visitor, number):
     visitor.page.locator("#main-button").press("Enter")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", [["lint"], ["test", "--strict", "--seeds", "3"]], ids=["lint", "test"])
 def test_the_lab_has_no_findings(program, command):
     result = program.run(*command, LAB)
@@ -130,6 +131,7 @@ def test_is_small_and_needs_no_typing(browser, website):
     assert sum(len(gzip.compress(content)) for content in contents) <= 150_000
 
 
+@pytest.mark.slow
 def test_is_accessible(browser, website, assert_accessible):
     visitor = arrive(browser, website)
     assert_accessible(visitor.person, "The tour")
@@ -139,6 +141,7 @@ def test_is_accessible(browser, website, assert_accessible):
         assert_accessible(visitor.person, path)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("page", ["index.html", "tour/index.html"])
 def test_a_shared_link_has_a_picture(website, page):
     folder = website.folder / FRONT.strip("/")
@@ -146,6 +149,7 @@ def test_a_shared_link_has_a_picture(website, page):
     assert (folder / picture.removeprefix(f"{SITE}/")).is_file()
 
 
+@pytest.mark.slow
 def test_names_no_address_or_package_that_it_was_not_given(program_path, tmp_path):
     build(program_path, tmp_path)
     text = "".join(file.read_text() for file in tmp_path.rglob("*.html"))
@@ -155,6 +159,7 @@ def test_names_no_address_or_package_that_it_was_not_given(program_path, tmp_pat
     assert f"The quick build {build_time}" in (ROOT / "Docs/operate/Installing.md").read_text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("screen", [LAPTOP, PHONE], ids=["laptop", "phone"])
 def test_walks_the_tour(browser, website, screen, rng, sample):
     arrive(browser, website, **screen).walk(rng, per_card=sample(1, None))

@@ -1,5 +1,6 @@
 """A page that the browser has translated."""
 
+import pytest
 from support.first_lab import PATH
 
 # Like Chrome, this replaces text nodes by <font> elements, except in code and where the page forbids it.
@@ -14,6 +15,7 @@ TRANSLATE = """() => {
 }"""
 
 
+@pytest.mark.slow
 def test_translated(learner):
     """A learner can work with a translated page, whose commands and values stay as they are."""
     person = learner()

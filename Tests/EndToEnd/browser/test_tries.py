@@ -111,12 +111,14 @@ def test_tries_start_from_the_same_state(play):
     assert "stock 6" in play(":solution run", STOCK)
 
 
+@pytest.mark.slow
 def test_tries_can_start_with_the_step(program):
     script = f"db.items.insertOne({{}})\n:try count=6\n{STOCK}\n:try gift=true\n"
     output = program.run("run", write_lab(program.folder, INSTANT), "--script", "-", input=script).stdout
     assert "stock 6" in output and '({ kind: "tea" })' in output and '({ kind: "tea", paper: 6 })' in output
 
 
+@pytest.mark.slow
 def test_every_row_has_a_verdict(play):
     output = play(":try count=9", "db.items.deleteOne({})", ":restart", ":try kind=rice")
     rows = output.split("Your tries:")[-1].split(". :try")[1:]
@@ -126,10 +128,12 @@ def test_every_row_has_a_verdict(play):
     assert "count=1 " in rows[2] and "Too few are in stock." in rows[2]
 
 
+@pytest.mark.slow
 def test_a_second_restart_is_refused(play):
     assert "already at its start" in play(":try count=6", ":restart", ":restart")
 
 
+@pytest.mark.slow
 def test_a_failed_try_settles_no_prediction(program):
     prediction = """```quiz points=0
 ask: How many will there be?
@@ -156,12 +160,14 @@ def test_only_declared_values_run(play):
     assert 'no control "size"' in output and "stock 0" in output
 
 
+@pytest.mark.slow
 def test_the_best_and_the_latest_tries_are_kept(play):
     table = play(*(f":try count={count}" for count in [*range(1, 31), 14])).split("Your tries:")[-1]
     assert table.count(". :try") == 20 and "14. :try kind=tea count=14 gift=false (current)" in table
     assert "count=5 " in table and "count=6 " not in table
 
 
+@pytest.mark.slow
 def test_strict_reports_a_free_extreme(program):
     result = program.run("test", "--strict", write_lab(program.folder, LAB))
     assert result.returncode == 1 and "count at its extreme of 30" in result.stdout
@@ -185,6 +191,7 @@ def test_lint(program, old, new, message):
     assert result.returncode == 1 and message in result.stdout + result.stderr
 
 
+@pytest.mark.slow
 def test_on_a_small_laptop(start):
     person = start(width=1093, height=520, cards=True, reduced_motion="no-preference")
     page = person.page
@@ -207,6 +214,7 @@ def test_on_a_small_laptop(start):
     assert page.locator("#tries tbody tr").count() == 2 and not page.locator("#tries .current").count()
 
 
+@pytest.mark.slow
 def test_the_best_try_stays_in_view(start):
     person = start(width=1366, height=650)
     for count in (1, 6, 2, 3, 4, 9, 10):
@@ -218,6 +226,7 @@ def test_the_best_try_stays_in_view(start):
     assert person.sees(best) and person.sees(current)
 
 
+@pytest.mark.slow
 def test_a_try_takes_a_row_and_a_line(start):
     person = start(width=1366, height=768)
     person.press("Order")
@@ -235,6 +244,7 @@ def test_a_try_takes_a_row_and_a_line(start):
     )
 
 
+@pytest.mark.slow
 def test_the_table_and_the_log_share_a_low_window(start):
     person = start(width=1093, height=520)
     current = person.page.locator("#tries .current")
@@ -249,6 +259,7 @@ def test_the_table_and_the_log_share_a_low_window(start):
     assert not unreadable(person)
 
 
+@pytest.mark.slow
 def test_typed_work_gets_a_row_and_a_warning(start):
     person = start()
     person.type(":try count=4")
@@ -260,6 +271,7 @@ def test_typed_work_gets_a_row_and_a_warning(start):
     assert "Meets both goals" in person.page.locator("#try-2").inner_text()
 
 
+@pytest.mark.slow
 def test_a_late_first_try_offers_a_restart(start):
     person = start()
     person.type('wait("1h")')
@@ -270,6 +282,7 @@ def test_a_late_first_try_offers_a_restart(start):
     assert person.clock < "0:01:00" and "Time had passed" not in person.text
 
 
+@pytest.mark.slow
 def test_instant_controls(start):
     person = start("instant", cards=True, reduced_motion="no-preference")
     page, requests = person.page, []
@@ -290,6 +303,7 @@ def test_instant_controls(start):
     page.locator("#sandbox[data-state=playing]").wait_for()
 
 
+@pytest.mark.slow
 def test_check_follows_a_change_that_has_not_settled(start):
     person = start("instant")
     person.page.clock.install(time=0)
@@ -299,6 +313,7 @@ def test_check_follows_a_change_that_has_not_settled(start):
     assert "Step 1 passed" in person.status or "Lab complete" in person.status
 
 
+@pytest.mark.slow
 def test_playbacks_last_as_long_as_something_happens(start):
     quiet, busy = start().page.evaluate("""async () => {
         const script = performance.getEntriesByType('resource').find(({ name }) => name.includes('/player.js'))
@@ -310,6 +325,7 @@ def test_playbacks_last_as_long_as_something_happens(start):
     assert quiet < 2500 and 8000 < busy <= 12000
 
 
+@pytest.mark.slow
 def test_on_a_copy(start):
     person = start(width=320, color_scheme="dark", reduced_motion="reduce")
     person.press("Order")
@@ -323,6 +339,7 @@ def test_on_a_copy(start):
     assert person.page.locator("#tries tbody tr").count() == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("lab", "row"), [("first", "Tea, 6 items, wrapped"), ("instant", "6 of tea")])
 def test_without_scripts(start, lab, row):
     page = start(lab, java_script_enabled=False).page

@@ -8,6 +8,8 @@ from support.first_lab import PATH, Player
 
 from .terminal import verified_points
 
+pytestmark = pytest.mark.slow
+
 DOUBLE_TAP_SECONDS = 0.5
 
 
@@ -70,7 +72,6 @@ def test_with_keyboard(browser, site, program):
     assert points == [25], f"The course's submissions have {points} points."
 
 
-@pytest.mark.slow
 def test_with_touch(learner):
     """A learner can finish a lab by touch alone, on a phone."""
     person = learner(width=320, height=640, has_touch=True, is_mobile=True, reduced_motion="no-preference")

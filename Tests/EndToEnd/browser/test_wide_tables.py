@@ -29,6 +29,7 @@ def learner_site(program_path, tmp_path_factory):
         yield server
 
 
+@pytest.mark.slow
 def test_a_wide_table(learner, screenshot):
     """A table that does not fit says so, and a card's is shown in the shell as well."""
     person = learner(width=1366, height=768)

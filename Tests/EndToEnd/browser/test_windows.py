@@ -1,5 +1,6 @@
 """A lab in several windows, at a terminal and after a reload."""
 
+import pytest
 from support.browser import LEARNER
 from support.first_lab import LAB_ID, PATH
 from support.waiting import eventually
@@ -39,6 +40,7 @@ def test_two_windows(learner):
     assert second.answers[-1].split()[-1] == "1", "A double click runs a command twice."
 
 
+@pytest.mark.slow
 def test_reload_shows_a_running_input(learner):
     """After a reload, the page says that an input is still running, and notices when it ends."""
     person = learner()
@@ -54,6 +56,7 @@ def test_reload_shows_a_running_input(learner):
     person.page.wait_for_selector("#content[data-running='']")
 
 
+@pytest.mark.slow
 def test_reload_keeps_the_input(learner):
     """A learner can reload the page in the middle of a wait, and still get its answer."""
     person = learner()
@@ -67,6 +70,7 @@ def test_reload_keeps_the_input(learner):
     assert len(person.answers) == 1 and person.clock.startswith("0:30:"), "The input did not run exactly once."
 
 
+@pytest.mark.slow
 def test_stop(learner):
     """A learner can stop a long-running input, with and without JavaScript."""
     person = learner()
@@ -94,6 +98,7 @@ def test_stop(learner):
     assert plain.answers[-1].split()[-1] == "0" and len(plain.answers) == 1, "A stopped input has had an effect."
 
 
+@pytest.mark.slow
 def test_terminal(browser, site, program):
     """A learner can switch between the browser and the terminal in the middle of a lab."""
     person = browser.person(site.address, LEARNER)

@@ -1,5 +1,6 @@
 """The pages in a browser that runs no scripts."""
 
+import pytest
 from support.first_lab import PATH, Player
 
 
@@ -22,6 +23,7 @@ def test_inputs_work_through_plain_forms(learner):
     assert person.sees(person.page.get_by_text("Not passed yet", exact=True)), "The result of a check is out of view."
 
 
+@pytest.mark.slow
 def test_whole_lab(learner):
     """A learner can finish a lab without JavaScript."""
     person = learner(java_script_enabled=False)

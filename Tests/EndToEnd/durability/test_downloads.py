@@ -61,6 +61,7 @@ def test_shutdown_waits_for_downloads(server):
     assert "still in progress" not in server.log
 
 
+@pytest.mark.slow
 def test_abandoned_download_does_not_delay_the_shutdown(server):
     with download(server, connection="close") as response:
         response.close()

@@ -4,6 +4,7 @@ import concurrent.futures
 import os
 import signal
 
+import pytest
 from support.learners import LAB_PATH, RUNAWAY, Learner, one_in_each_place, working
 from support.processes import is_running
 from support.waiting import eventually
@@ -40,6 +41,7 @@ def test_crashing_input_is_isolated(serve):
         assert server.log.count("crashed with signal") == 3, server.log
 
 
+@pytest.mark.slow
 def test_crashing_replay_is_isolated(serve):
     culprit = Learner("culprit")
     with serve(*ONE_WORKER) as server:
@@ -57,6 +59,7 @@ def test_crashing_replay_is_isolated(serve):
         assert 'data-attempt="2"' in culprit.page()
 
 
+@pytest.mark.slow
 def test_full_sandboxes_stay_within_the_memory_limit(serve):
     """Together the shells' values would take twice the server's memory."""
     with serve("--memory", MEMORY_MIB) as server:
@@ -72,6 +75,7 @@ def test_full_sandboxes_stay_within_the_memory_limit(serve):
         assert max(peak_mib(worker) for worker in server.workers()) < MEMORY_MIB
 
 
+@pytest.mark.slow
 def test_inputs_that_exceed_the_memory_cap_together_are_retried(serve):
     """Each input fits in the server's memory, but four of them do not."""
     with serve("--memory", 512, trap=TRAP) as server:
@@ -97,6 +101,7 @@ def test_runaway_input_can_be_stopped(serve):
             runner.assert_items_are_stored_once()
 
 
+@pytest.mark.slow
 def test_workers_end_with_their_server_and_not_before(serve):
     """Ctrl-C and systemd signal all processes of the server."""
     with serve(*ONE_WORKER) as server:

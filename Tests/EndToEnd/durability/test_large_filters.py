@@ -6,6 +6,8 @@ from pathlib import Path
 import pytest
 from support.memory import run_capped
 
+pytestmark = pytest.mark.slow
+
 GENERATOR = Path(__file__).with_name("large_filters.js").read_text()
 # Smaller growth may not show in the peak, because it reuses memory that the setup has freed.
 RESOLUTION_MIB = 4

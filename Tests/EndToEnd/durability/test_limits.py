@@ -44,6 +44,7 @@ def text_fields(visitor, page):
             yield from ((target, values, name) for name in re.findall(typed, form))
 
 
+@pytest.mark.slow
 def test_every_field_refuses_long_runs_of_marks(server, sql, sample):
     learner, staff = Learner("Ada").enter(server), instructor(server)
     learner.type("1")
@@ -91,6 +92,7 @@ def test_every_field_refuses_long_runs_of_marks(server, sql, sample):
     assert contents(sql) == before
 
 
+@pytest.mark.slow
 def test_texts_at_and_beyond_their_limits(server, sql):
     learner, staff = Learner("Ada").enter(server), instructor(server)
     learner.page()
@@ -165,6 +167,7 @@ def test_attempts_are_limited(server, sql, query, limit):
     learner.get(LAB_PATH if query else f"{LAB_PATH}?seed=1")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("place", "table", "lines", "mib"),
     [("lab", "attempt", "line", 256), ("sandbox", "scratch", "scratch_line", 128)],
@@ -218,6 +221,7 @@ def test_wrong_codes_without_a_cookie_do_not_lock_out_a_browser(server, sql):
     browser.get(browser.request("GET", f"/join/{code}", status=307).headers["Location"])
 
 
+@pytest.mark.slow
 def test_equivalent_keys_are_different_fields(server):
     learner = Learner("Ada").enter(server)
     for count in [0, 20]:

@@ -36,6 +36,7 @@ INPUTS = [
 ]
 
 
+@pytest.mark.slow
 def test_noisy_learner_does_not_fail_other_requests(serve, sql, sample):
     with serve("--workers", 1, "--memory", 512) as server:
         noisy, staff = Learner("noisy").enter(server), instructor(server)
@@ -91,9 +92,8 @@ def test_noisy_learner_does_not_fail_other_requests(serve, sql, sample):
         assert "was undone" in tabs[4].page()
 
 
-@pytest.mark.parametrize(
-    ("strings", "status"), [(25, 200), pytest.param(100, 403, marks=pytest.mark.slow)]
-)
+@pytest.mark.slow
+@pytest.mark.parametrize(("strings", "status"), [(25, 200), (100, 403)])
 def test_progress_in_a_changed_lab_is_replayed_by_a_worker(
     serve, program, sql, strings, status
 ):
@@ -123,6 +123,7 @@ def test_progress_in_a_changed_lab_is_replayed_by_a_worker(
         learner.request("GET", "/labs/sample/next?course=shops", status=status)
 
 
+@pytest.mark.slow
 def test_workers_replay_uploads_and_attempts_from_the_store(serve, sql):
     with serve("--workers", 1) as server:
         learner, staff = Learner("Ada").enter(server), instructor(server)
@@ -165,6 +166,7 @@ def upload_headers(visitor, size):
     }
 
 
+@pytest.mark.slow
 def test_many_open_requests_delay_the_next_one(serve):
     with serve("--workers", 1) as server, contextlib.ExitStack() as stack:
         staff = instructor(server)
@@ -181,6 +183,7 @@ def test_many_open_requests_delay_the_next_one(serve):
         eventually(is_delayed, "a delayed request")
 
 
+@pytest.mark.slow
 def test_uploads_in_progress_are_limited(serve):
     with serve("--workers", 1) as server:
         staff = instructor(server)

@@ -51,7 +51,7 @@ def replayed(operations):
     return disk
 
 
-@rounds(sampled=3, full=10)
+@rounds(sampled=1, full=10)
 def test_power_failures_lose_no_acknowledged_input(program, data, operations, rng, _round):
     for _ in range(FAILURES):
         end = rng.randrange(len(operations))

@@ -40,7 +40,7 @@ def test_solved_lab_is_graded_after_a_kill(program, data, serve):
     assert verdict["result"]["points"] == 4
 
 
-@rounds(sampled=2, full=40)
+@rounds(sampled=1, full=40)
 def test_server_kills_lose_no_acknowledged_input(server, rng, _round):
     learners = one_in_each_place()
     # One kill in each round comes while the server starts.
@@ -79,7 +79,7 @@ def kill_during_work(server, learners, inputs, pause):
     eventually(lambda: not any(map(is_running, workers)), "the workers to end with their server")
 
 
-@rounds(sampled=2, full=40)
+@rounds(sampled=0, full=40)
 def test_worker_kills_fail_no_request(server, rng, _round):
     with server:
         learners = [learner.enter(server) for learner in one_in_each_place()]

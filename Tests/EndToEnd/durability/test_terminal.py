@@ -7,6 +7,8 @@ import signal
 import subprocess
 import time
 
+import pytest
+
 from .rounds import rounds
 from .terminal import LIST_STORED, acknowledged, arguments, inserts, listed, stored
 
@@ -16,6 +18,7 @@ START_SECONDS = 0.1
 INPUT_SECONDS = 0.01
 
 
+@pytest.mark.slow
 def test_concurrent_learners_share_a_data_folder(program, data, sample):
     def type_all(learner):
         items = [f"{learner}-{number}" for number in range(10)]
@@ -26,7 +29,7 @@ def test_concurrent_learners_share_a_data_folder(program, data, sample):
         list(pool.map(type_all, learners))
 
 
-@rounds(sampled=5, full=20)
+@rounds(sampled=1, full=20)
 def test_kills_lose_no_acknowledged_input(program, data, rng, _round):
     expected = set()
     for kill in range(KILLS):

@@ -57,6 +57,7 @@ def write(address):
     return f"mongosh --quiet 'mongodb://{address}' --eval 'db.c.insertOne({{}}).acknowledged'"
 
 
+@pytest.mark.slow
 def test_a_member_that_is_restarted_on_loopback_stays_out_of_its_set(shell):
     for host in "abc":
         start(shell, host, "--replSet r --bind_ip_all")
@@ -92,6 +93,7 @@ def test_a_set_on_loopback_is_opened_to_other_hosts(shell):
     assert shell.output("mongosh --quiet 'mongodb://b/test?replicaSet=r' --eval 'db.c.countDocuments()'") == "1"
 
 
+@pytest.mark.slow
 def test_a_forced_reconfiguration_brings_back_a_member_that_cannot_find_itself(shell):
     start(shell, "a", "--replSet r --bind_ip_all")
     shell.output(on("a", "rs.initiate()") + "\nsleep 5")
@@ -100,6 +102,7 @@ def test_a_forced_reconfiguration_brings_back_a_member_that_cannot_find_itself(s
     assert states(shell, "a") == ["PRIMARY"]
 
 
+@pytest.mark.slow
 def test_voters_cannot_be_renamed_to_unknown_hosts(shell):
     for host in "ab":
         start(shell, host, "--replSet r --bind_ip_all")
@@ -108,6 +111,7 @@ def test_voters_cannot_be_renamed_to_unknown_hosts(shell):
     assert states(shell, "a") == ["PRIMARY", "SECONDARY"]
 
 
+@pytest.mark.slow
 def test_a_member_joins_once_its_name_is_in_the_hosts_files(shell):
     for host in "ab":
         start(shell, host, "--replSet r --bind_ip_all")
@@ -119,6 +123,7 @@ def test_a_member_joins_once_its_name_is_in_the_hosts_files(shell):
     assert "ENOTFOUND second" in shell.error("mongosh --host second")
 
 
+@pytest.mark.slow
 def test_a_default_configuration_has_the_hostname_of_its_container(program):
     with containers(program, m={"command": "--replSet r", "hostname": "alpha"}) as shell:
         shell.output("docker run -d --name other --hostname beta mongo --replSet s")
@@ -128,6 +133,7 @@ def test_a_default_configuration_has_the_hostname_of_its_container(program):
         assert shell.output(write("localhost:27017/t?replicaSet=r")) == "true"
 
 
+@pytest.mark.slow
 def test_a_process_that_does_not_listen_yet_says_why(shell):
     shell.output("for h in a b; do ssh $h mkdir /data/configdb; done")
     shell.output("ssh a 'mongod --configsvr --replSet cfg --bind_ip_all &'")
@@ -156,6 +162,7 @@ def test_a_driver_outside_docker_needs_the_name_of_the_container(docker):
     assert "m2:27017 does not lead to that member" in docker.error(write("localhost:27017/t?replicaSet=r"))
 
 
+@pytest.mark.slow
 def test_a_set_on_localhost_works_through_its_port_but_not_from_other_containers(docker):
     docker.output(on("m", f"rs.initiate({config('localhost:27017')})") + "\nsleep 5")
     inside = "docker compose exec -T m2 " + write("m:27017/t?replicaSet=r")
@@ -166,6 +173,7 @@ def test_a_set_on_localhost_works_through_its_port_but_not_from_other_containers
     assert docker.output(inside) == "true"
 
 
+@pytest.mark.slow
 def test_a_router_follows_the_names_of_the_config_servers(shell):
     start(shell, "a", "--configsvr --replSet r --dbpath /data/db --bind_ip_all")
     shell.output(on("a", f"rs.initiate({config('localhost:27019')})", "--port 27019") + "\nsleep 5")
@@ -176,6 +184,7 @@ def test_a_router_follows_the_names_of_the_config_servers(shell):
     assert shell.output(on("b", "db.hello().msg")) == "isdbgrid"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("settings", "options"), [
     ("net:\n  bindIp: localhost, a", ""),
     ("net:\n  bindIp: localhost\n  bindIpAll: true", ""),
@@ -188,16 +197,19 @@ def test_settings_that_admit_other_hosts(shell, settings, options):
     assert shell.output(write("a/t")) == "true"
 
 
+@pytest.mark.slow
 def test_bind_ip_overrides_bind_ip_all_of_the_file(shell):
     shell.output("ssh a \"echo 'net:\n  bindIpAll: true' > m.conf\"")
     start(shell, "a", "-f m.conf --bind_ip localhost")
     assert "ECONNREFUSED" in shell.error(write("a/t"))
 
 
+@pytest.mark.slow
 def test_the_address_of_another_host_cannot_be_bound(shell):
     assert "Cannot assign requested address" in shell.error("ssh b mongod --bind_ip localhost,a")
 
 
+@pytest.mark.slow
 def test_limits_of_the_sandbox_are_not_errors_of_the_server(shell):
     start(shell, "a", "--replSet r")
     shell.output(on("a", "rs.initiate()") + "\nsleep 5; ssh a mongod --shutdown")
@@ -208,6 +220,7 @@ def test_limits_of_the_sandbox_are_not_errors_of_the_server(shell):
         assert "exited" not in message
 
 
+@pytest.mark.slow
 def test_a_container_without_a_command_keeps_its_data_in_a_volume(program):
     with containers(program, m={"volumes": ["./data:/data/db"]}) as shell:
         shell.output("mongosh\ndb.c.insertOne({})\nconst session = db.getMongo().startSession()")
@@ -221,6 +234,7 @@ def test_a_container_without_a_command_keeps_its_data_in_a_volume(program):
             assert shell.output(on("m", "db.c.countDocuments()")) == count
 
 
+@pytest.mark.slow
 def test_the_users_of_a_standalone_guard_it_and_its_later_set(shell):
     login = "-u root -p secret --authenticationDatabase admin"
     start(shell, "a", "--auth")
@@ -237,6 +251,7 @@ def test_the_users_of_a_standalone_guard_it_and_its_later_set(shell):
     assert "E11000" in shell.error(on("a", "db.c.insertOne({ n: 1 })", login))
 
 
+@pytest.mark.slow
 def test_a_standalone_becomes_a_shard_with_its_documents_and_views(shell):
     start(shell, "a", "")
     shell.output(on("a", 'db.c.insertMany([{ n: 1 }, { n: 2 }]); db.createView("v", "c", [{ $match: { n: 2 } }])'))
@@ -249,6 +264,7 @@ def test_a_standalone_becomes_a_shard_with_its_documents_and_views(shell):
     assert shell.output(on("c", "db.c.countDocuments(); db.v.countDocuments()")).split() == ["2", "1"]
 
 
+@pytest.mark.slow
 def test_a_member_with_another_key_stays_out_and_keeps_no_other_out(shell):
     options = "--replSet r --bind_ip_all --keyFile"
     for host in "abc":

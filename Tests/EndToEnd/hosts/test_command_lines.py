@@ -80,6 +80,7 @@ def test_each_way_to_give_mongosh_its_commands(shell):
         assert shell.output("mongosh a/shop --quiet --eval 'db.orders.countDocuments()'") == str(count), line
 
 
+@pytest.mark.slow
 def test_exit_leaves_mongosh_then_the_host_then_shardlab(shell):
     start_set(shell, "a")
     shell.output("echo here > place; ssh a 'echo there > place'")
@@ -93,6 +94,7 @@ def test_exit_leaves_mongosh_then_the_host_then_shardlab(shell):
     assert "after" not in shell.process.communicate("exit\necho after\n")[0]
 
 
+@pytest.mark.slow
 def test_commands_after_a_failed_mongosh_reach_no_server(shell):
     start_set(shell, "a")
     shell.output("mongosh a/shop")
@@ -101,12 +103,14 @@ def test_commands_after_a_failed_mongosh_reach_no_server(shell):
     assert shell.value('connect("a:27017/shop").orders.countDocuments()') == 0
 
 
+@pytest.mark.slow
 def test_a_server_listens_only_on_its_own_host_by_default(shell):
     shell.output("ssh a 'mkdir d && mongod --replSet r --dbpath d'")
     assert "ECONNREFUSED" in shell.error("mongosh --host a --eval 'db.hello().ok'")
     assert shell.output("ssh a \"mongosh --quiet --eval 'db.hello().ok'\"") == "1"
 
 
+@pytest.mark.slow
 def test_only_a_client_on_the_same_host_creates_the_first_user(shell):
     shell.output("openssl rand -base64 756 > key && chmod 400 key && scp key a:/etc/key")
     assert len(base64.b64decode(shell.output("ssh a cat /etc/key"))) == 756
@@ -120,6 +124,7 @@ def test_only_a_client_on_the_same_host_creates_the_first_user(shell):
     assert "requires authentication" in shell.error(f"mongosh a/shop {insert}")
 
 
+@pytest.mark.slow
 def test_a_client_of_the_set_waits_for_the_next_primary(shell):
     start_set(shell, "a b c")
     shell.output("mongosh 'mongodb://a,b,c/shop?replicaSet=r'")
@@ -132,6 +137,7 @@ def test_a_client_of_the_set_waits_for_the_next_primary(shell):
     assert shell.value("db.hello().me") != primary
 
 
+@pytest.mark.slow
 def test_a_forced_configuration_with_a_short_election_timeout_is_stable(shell):
     start_set(shell, "a b c")
     shell.output("mongosh --host a")
@@ -152,6 +158,7 @@ def test_undo_brings_back_files_data_and_processes(shell):
         assert shell.value('connect("a:27017/shop").orders.countDocuments()') == 1, mistake
 
 
+@pytest.mark.slow
 def test_undo_takes_back_a_restore_and_the_removal_of_a_dump(shell):
     start_set(shell, "a")
     shell.output("mongosh a/shop\ndb.orders.insertOne({})\nmongodump --host a\ndb.orders.insertOne({})")
@@ -161,6 +168,7 @@ def test_undo_takes_back_a_restore_and_the_removal_of_a_dump(shell):
     assert shell.value("db.orders.countDocuments()") == 2
 
 
+@pytest.mark.slow
 def test_dumps_have_a_limit(shell):
     start_set(shell, "a")
     shell.output("""mongosh a/shop --eval 'for (let n = 0; n < 60; n++) db.c.insertOne({ text: "x".repeat(1e5) })'""")
@@ -173,6 +181,7 @@ def test_dumps_have_a_limit(shell):
     shell.output("rm -r second && mongodump --host a --out third")
 
 
+@pytest.mark.slow
 def test_a_member_copies_its_data_again_after_its_directory_is_moved_aside(shell):
     start_set(shell, "a b c", "--bind_ip_all --logpath mongod.log")
     shell.output("mongosh 'mongodb://a,b,c/shop?replicaSet=r' --eval 'db.orders.insertOne({})'")
@@ -193,6 +202,7 @@ def test_a_member_copies_its_data_again_after_its_directory_is_moved_aside(shell
     assert shell.output("ls /data/db") == ""
 
 
+@pytest.mark.slow
 def test_the_documents_of_a_load_fill_a_realistic_oplog(program):
     with HostShell.in_lab(program, shards=1) as shell:
         shell.output('load.start({ namespace: "shop.orders", batch: 100, documentBytes: 4000, thinkTime: "1s" })')
@@ -211,6 +221,7 @@ def test_work_resumes_on_the_same_host_with_the_same_files(program):
         assert shell.output("mongosh --quiet --eval 'db.hello().primary'") == "a:27017"
 
 
+@pytest.mark.slow
 def test_time_passes_between_the_commands_of_a_script_with_settle(program):
     write_files(program.folder, {"setup.sh": """#!/bin/bash
         for port in 27001 27002; do mkdir $port; mongod --replSet r --port $port --dbpath $port & done
@@ -222,11 +233,13 @@ def test_time_passes_between_the_commands_of_a_script_with_settle(program):
         assert shell.value("servers.list().map(server => server.member).sort()") == ["PRIMARY", "SECONDARY"]
 
 
+@pytest.mark.slow
 def test_a_declared_variable_wins_over_a_program(shell):
     shell.output("const mongos = 30, f = 10, kill = 10, df = 12, tail = 3")
     assert [shell.output(line) for line in ("mongos -f", "kill -9", "df -f", "tail -1")] == ["20", "1", "2", "2"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("sandbox", [{"hosts": ["a"]}, {"shards": 1}], ids=["hosts", "no hosts"])
 def test_other_programs_are_refused_by_name_and_typos_keep_their_hints(program, sandbox):
     with HostShell.in_lab(program, **sandbox) as shell:
@@ -239,12 +252,14 @@ def test_other_programs_are_refused_by_name_and_typos_keep_their_hints(program, 
             assert hint in shell.error(line), line
 
 
+@pytest.mark.slow
 def test_what_is_unsupported_is_named_before_any_of_the_line_runs(shell):
     for line, name in UNSUPPORTED.items():
         assert name in shell.error(f"mkdir ran; {line}")
         assert shell.output("ls") == "", line
 
 
+@pytest.mark.slow
 def test_scripts_loops_and_files_have_limits(shell):
     assert "levels deep" in shell.error("echo 'bash self.sh; bash self.sh; bash self.sh' > self.sh; bash self.sh")
     assert "commands" in shell.error("for x in 1 2 3 4 5 6; do " * 8 + "ls" + "; done" * 8)
@@ -261,6 +276,7 @@ def test_no_line_touches_the_real_machine(shell, tmp_path):
     assert not (tmp_path / "new").exists()
 
 
+@pytest.mark.slow
 def test_a_cluster_without_hosts_refuses_command_lines(program):
     with Sandbox(program) as sandbox:
         for options in ([], ["--uri", sandbox.uri, "--keep-going"]):

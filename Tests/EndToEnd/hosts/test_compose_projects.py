@@ -28,6 +28,7 @@ def evaluate(shell, code, options=""):
     return shell.output(f'docker exec db mongosh --quiet {options} --eval "{code}"')
 
 
+@pytest.mark.slow
 def test_the_shell_opens_and_lists_each_container_although_one_fails(program):
     services = {"db": MEMBER, "bad": {"image": "mongo", "command": "--no\x1b[2Jsuch"}, "web": {"image": "nginx"}}
     with project(program, services) as shell:
@@ -40,6 +41,7 @@ def test_the_shell_opens_and_lists_each_container_although_one_fails(program):
     assert "\x1b" not in result.stdout + result.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("lines", ["\u00a0\u00a0db: { image: mongo }", "  db: { image: mongo }\n\u00a0\u00a0web: {}"])
 def test_an_invisible_character_is_named(program, lines):
     write_files(program.folder, {"compose.yaml": f"services:\n{lines}\n"})
@@ -58,6 +60,7 @@ def test_the_shell_sees_scripts_but_no_hidden_or_outside_files(program, tmp_path
         assert evaluate(shell, "db.hello().isWritablePrimary") == "true"
 
 
+@pytest.mark.slow
 def test_a_mounted_folder_with_many_files_is_no_error(program):
     files = {f"src/{n}.txt": "text" for n in range(100)}
     with project(program, {"db": MEMBER | {"volumes": ["./src:/src"]}}, files) as shell:
@@ -83,12 +86,14 @@ def test_a_job_waits_for_a_health_check_that_initiates_the_set(program, test):
         assert "shardlab shell" in shell.error("docker compose --env-file other up -d")
 
 
+@pytest.mark.slow
 def test_a_health_check_that_cannot_run_says_so(program):
     test = f'test $$(echo "{INITIATE}.ok" | mongosh --quiet) -eq 1'
     with project(program, {"db": MEMBER | {"healthcheck": {"test": test}}}) as shell:
         assert "health check of db cannot run in the sandbox" in shell.greeting.text
 
 
+@pytest.mark.slow
 def test_a_failed_job_with_a_restart_policy_runs_again(program):
     job = {"image": "mongo", "restart": "on-failure", "command": ["mongosh", "--host", "db", "--eval", "db.c.insertOne({})"]}
     services = {"db": MEMBER, "seed": job, "init": job | {"command": ["mongosh", "--host", "db", "--eval", INITIATE]}}
@@ -97,6 +102,7 @@ def test_a_failed_job_with_a_restart_policy_runs_again(program):
         assert evaluate(shell, "db.c.countDocuments()") == "1"
 
 
+@pytest.mark.slow
 def test_the_first_start_creates_the_root_user_and_runs_the_scripts_once(program):
     files = {
         "init/1.js": "load('/docker-entrypoint-initdb.d/more/seed.js')", "init/more/seed.js": "db.c.insertOne({})",
@@ -111,6 +117,7 @@ def test_the_first_start_creates_the_root_user_and_runs_the_scripts_once(program
         assert evaluate(shell, "db.c.countDocuments()", f"shop {LOGIN}") == "2"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("change", "message"), [
     ({}, "security.keyFile is required"),
     ({"environment": {"MONGO_INITDB_ROOT_USERNAME": "root"}}, "MONGO_INITDB_ROOT_PASSWORD"),
@@ -122,6 +129,7 @@ def test_a_container_exits_where_the_image_does(program, change, message):
         assert "Exited" in shell.output("docker ps -a")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("change", [
     {"command": "--replSet r --keyFile /key"},
     {"command": "mongod --replSet r --keyFile /tmp/key", "entrypoint": [
@@ -134,6 +142,7 @@ def test_the_root_user_initiates_a_set_with_a_key_file(program, change):
         assert evaluate(shell, "db.c.insertOne({}).acknowledged", LOGIN) == "true"
 
 
+@pytest.mark.slow
 def test_instructions_can_create_a_mounted_key_file_after_the_shell_has_opened(program):
     with project(program, {"db": MEMBER | {"command": "--replSet r --keyFile /key", "volumes": ["./key:/key"]}}) as shell:
         assert "`key` is not read, because it does not exist" in shell.greeting.text
@@ -141,6 +150,7 @@ def test_instructions_can_create_a_mounted_key_file_after_the_shell_has_opened(p
         assert "Up" in shell.output("docker ps")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("mount", "count"), [("./kept:/data", "0"), ("C:/mongo/data:/data/db", "1")])
 def test_only_a_mount_at_the_data_directory_keeps_data(program, mount, count):
     with project(program, {"db": {"image": "mongo", "container_name": "db", "volumes": [mount]}}) as shell:

@@ -48,15 +48,18 @@ def test_files_are_read_as_by_the_server(shell, tmp_path):
             shell.output("mongod --shutdown")
 
 
+@pytest.mark.slow
 def test_a_service_reports_a_syntax_error_in_its_status(shell):
     shell.output(f'servers.write("localhost", "/etc/mongod.conf", {FILES[0]!r})\nsystemctl start mongod')
     assert re.search(r"status=2\).*Error parsing YAML config file: line 3", shell.output("systemctl status mongod"), re.DOTALL)
 
 
+@pytest.mark.slow
 def test_an_invisible_character_is_named(shell):
     shell.output(r'servers.write("localhost", "/etc/mongod.conf", "net:\n\u00a0\u00a0port: 27018\n")')
     assert "line 2: A no-break space" in shell.error("mongod -f /etc/mongod.conf")
 
 
+@pytest.mark.slow
 def test_the_sandbox_refuses_to_print_the_configuration(shell):
     assert "valid in MongoDB, but the sandbox" in shell.error("mongod --outputConfig 2>/dev/null")

@@ -93,6 +93,7 @@ def running(shell):
     return shell.value('servers.list().filter(server => server.state == "running").map(server => server.set).sort()')
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", [ANCHORS, VARIABLES], ids=["anchors", "variables"])
 def test_names_commands_and_ports_agree_with_docker_compose(program, text):
     with compose(program, text, {".env": DOT_ENV}) as shell:
@@ -120,6 +121,7 @@ def test_an_init_job_builds_a_cluster_behind_a_published_port(program):
         assert "init-1 exited with code 0" in shell.output("docker compose up -d")
 
 
+@pytest.mark.slow
 def test_a_dump_travels_between_containers(program):
     routes = [
         "docker exec $a mongodump && docker cp $a:/dump saved && docker cp saved/. $b:/tmp"
@@ -141,6 +143,7 @@ def test_a_dump_travels_between_containers(program):
         assert "must be in a container" in shell.error("docker cp saved copy")
 
 
+@pytest.mark.slow
 def test_data_survives_down_only_in_a_volume(program):
     def each(code):
         return f"for s in kept lost; do docker compose exec -T $s mongosh --quiet --eval '{code}'; done"
@@ -154,6 +157,7 @@ def test_data_survives_down_only_in_a_volume(program):
             assert shell.output(each("db.hello().isWritablePrimary")).split() == primaries.split(), line
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("docker", "name"), [("docker", "myshop-lost-1"), ("docker compose", "lost")])
 def test_containers_stop_and_start(program, docker, name):
     with compose(program, TWO_SETS) as shell:
@@ -170,6 +174,7 @@ def test_containers_stop_and_start(program, docker, name):
         assert "no such" in shell.error(f"{docker} stop other").lower()
 
 
+@pytest.mark.slow
 def test_docker_run_and_exec(program):
     with HostShell.in_lab(program, hosts=["localhost"]) as shell:
         shell.output("docker network create net; echo text > note")
@@ -184,6 +189,7 @@ def test_docker_run_and_exec(program):
         assert "No such file" in shell.error("cat /note")
 
 
+@pytest.mark.slow
 def test_members_that_use_published_ports_rejoin(program):
     ports = (27101, 27102, 27103)
     services = {
@@ -199,6 +205,7 @@ def test_members_that_use_published_ports_rejoin(program):
             assert states == ["PRIMARY", "SECONDARY", "SECONDARY"], line
 
 
+@pytest.mark.slow
 def test_only_the_entrypoint_of_the_image_adds_bind_ip_all(program):
     text = """services:
       image: { image: mongo, command: mongod --replSet r, ports: ["27101:27017"] }
@@ -210,6 +217,7 @@ def test_only_the_entrypoint_of_the_image_adds_bind_ip_all(program):
         assert [shell.type(f"mongosh --port {port}").failed for port in (27101, 27102, 27103)] == [False, True, True]
 
 
+@pytest.mark.slow
 def test_what_is_left_out_is_reported(program):
     text = """services:
       db: { image: mongo, command: --replSet r, secrets: [key] }

@@ -23,12 +23,14 @@ def shell(program, request):
         yield shell
 
 
+@pytest.mark.slow
 def test_idle_time_is_not_lag(shell):
     shell.output('db.items.insertOne({}); wait("1h"); faults.pause("shard-01-c", "3s"); db.items.insertOne({})')
     times = 'connect("shard-01/admin").adminCommand({ replSetGetStatus: 1 }).members.map(member => +member.optimeDate)'
     assert int(shell.output(f"const times = {times}; Math.max(...times) - Math.min(...times)")) <= 10_000
 
 
+@pytest.mark.slow
 def test_deleting_documents_frees_no_disk_space(shell):
     shell.output('db.items.insertMany([{ text: "a" }, { text: "b" }]); db.items.deleteMany({})')
     assert shell.output("db.items.stats().storageSize > 0") == "true"
@@ -39,6 +41,7 @@ def test_the_oplog_has_diffs(shell):
     assert shell.output('connect("shard-01/local").oplog.rs.countDocuments({ ns: "test.items", "o.$v": 2 })') == "1"
 
 
+@pytest.mark.slow
 def test_a_driver_reads_diffs_in_the_oplog_of_a_sandbox(program):
     with Sandbox(program, "--shards", 0) as sandbox:
         client = sandbox.client()

@@ -86,6 +86,7 @@ def test_the_longest_write_of_a_routine(shop, name):
     assert shop.value("load.failed") == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("line", ["pkill mongod; mongod -f /etc/mongod.conf", f"rm /etc/mongod.conf; {RESTART}"])
 def test_a_loop_whose_starts_fail_takes_the_set_down(shop, line):
     shop.type(each("a b c", line))
@@ -94,6 +95,7 @@ def test_a_loop_whose_starts_fail_takes_the_set_down(shop, line):
     assert shop.value("load.failed") > 0
 
 
+@pytest.mark.slow
 def test_a_stopping_member_looks_healthy_but_takes_no_clients_and_keeps_its_port(shop):
     shop.output("ssh b pkill mongod; sleep 12")
     assert shop.value('[server("b").state, server("b").lagSeconds]') == ["stopping", 0]
@@ -105,6 +107,7 @@ def test_a_stopping_member_looks_healthy_but_takes_no_clients_and_keeps_its_port
     assert "inactive (dead)" in shop.output("ssh b systemctl status mongod")
 
 
+@pytest.mark.slow
 def test_a_member_catches_up_by_the_byte(shop):
     shop.output(FALL_BEHIND)
     lags = []
@@ -116,6 +119,7 @@ def test_a_member_catches_up_by_the_byte(shop):
     assert lags[2] == 0
 
 
+@pytest.mark.slow
 def test_the_events_tell_how_a_member_ended(shop):
     shop.output("ssh a pkill mongod; ssh b pkill -9 mongod; ssh c 'rm -rf /data/db/*'")
     ends = shop.value('["member stopping", "member killed", "data removed"].flatMap(events)')
@@ -127,6 +131,7 @@ def test_the_events_tell_how_a_member_ended(shop):
     assert "signal=KILL" in shop.output("ssh b systemctl status mongod")
 
 
+@pytest.mark.slow
 def test_the_log_tells_of_an_election(shop):
     shop.output("ssh a systemctl stop mongod; sleep 3")
     expected = {
@@ -155,6 +160,7 @@ def test_status_or_the_log_tells_why_a_start_failed(shell):
     assert shell.output(f"cat {LOG}").startswith(log)
 
 
+@pytest.mark.slow
 def test_a_failed_fork_leaves_its_cause_in_the_log(shell):
     output = shell.error("mongod --dbpath missing --fork --logpath log")
     assert "ERROR: child process failed, exited with 1" in output
@@ -165,6 +171,7 @@ def test_a_failed_fork_leaves_its_cause_in_the_log(shell):
     assert shell.output("ls") == ""
 
 
+@pytest.mark.slow
 def test_systemctl_controls_only_the_server_that_it_started(shell):
     shell.output("mkdir /data/db; mongod --replSet r --wiredTigerCacheSizeGB 0.25 --fork --logpath log")
     assert "does not control it" in shell.output("systemctl stop mongod; sleep 20")
@@ -172,6 +179,7 @@ def test_systemctl_controls_only_the_server_that_it_started(shell):
     assert "nginx is not simulated" in shell.error("systemctl start nginx")
 
 
+@pytest.mark.slow
 def test_a_limit_of_the_sandbox_is_not_an_exit_of_mongod(shell):
     ports = " ".join(str(port) for port in range(30000, 30065))
     output = shell.error(f"for p in {ports}; do mkdir $p; mongod --port $p --dbpath $p --fork --logpath log; done")
@@ -179,6 +187,7 @@ def test_a_limit_of_the_sandbox_is_not_an_exit_of_mongod(shell):
     assert "exited" not in output
 
 
+@pytest.mark.slow
 def test_settle_says_when_its_wait_saved_a_start(program):
     start = "mongod --replSet r --fork --logpath log"
     with HostShell.in_lab(program, hosts=["a"], settle="15s") as shell:
@@ -188,6 +197,7 @@ def test_settle_says_when_its_wait_saved_a_start(program):
             assert "only because" not in shell.output(f"{stop}; {start}"), stop
 
 
+@pytest.mark.slow
 def test_docker_kills_a_member_that_stops_too_slowly(shell):
     shell.output("for c in m1 m2; do docker run -d --name $c mongo --replSet r; done; docker run -d --name m3 mongo")
     config = '{ _id: "r", members: [{ _id: 0, host: "m1:27017" }, { _id: 1, host: "m2:27017" }] }'
@@ -195,12 +205,14 @@ def test_docker_kills_a_member_that_stops_too_slowly(shell):
     assert re.findall(r"Exited \((\d+)\)", shell.output("docker ps -a")) == ["137", "0"]
 
 
+@pytest.mark.slow
 def test_a_write_reaches_the_secondaries_before_mongosh_has_started(shop):
     shop.output("ssh c systemctl stop mongod")
     shop.output("mongosh a:27018/shop --eval 'db.notes.insertOne({}, { writeConcern: { w: 1 } })'")
     assert shop.output("mongosh b:27018/shop --quiet --eval 'db.notes.countDocuments()'") == "1"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("repair", "starts"), [
     ("true", False),
     ("chown root /data/db", False),

@@ -35,16 +35,19 @@ def test_a_sending_node_has_less_capacity_and_a_queue(scene):
     assert f"Late requests: {late}" in text
 
 
+@pytest.mark.slow
 def test_an_empty_node_adds_no_usable_capacity(scene):
     text = scene("scalers", "nodes, usable", f'nodes.add("n3"); {USERS}; wait("20s")')
     assert 3600 < int(re.search(r"3 nodes can handle ([\d,]+)", text)[1].replace(",", "")) <= 2 * 1900
 
 
+@pytest.mark.slow
 def test_the_caption_sums_up_a_load_that_has_ended(scene):
     text = scene("scalers", "nodes, usable", OVERLOAD, "elastic.stop()")
     assert re.search(r"answered in time\. At \d+:\d\d: n\d is overloaded while data moves", text)
 
 
+@pytest.mark.slow
 def test_the_timeline_tells_a_pause_from_a_crash(scene):
     text = scene(
         "ring",
@@ -59,6 +62,7 @@ def test_the_timeline_tells_a_pause_from_a_crash(scene):
     assert "crashed, down for 25 s" in text
 
 
+@pytest.mark.slow
 def test_a_service_counts_the_messages_that_it_lost_in_the_step(scene):
     setup = """
 traffic.service("web", { time: "1ms" })

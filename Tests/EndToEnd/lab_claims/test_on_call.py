@@ -48,6 +48,7 @@ def cases():
             yield pytest.param(path_of(lab), case, collection, id=f"{lab}-{case}")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("path", "case", "collection"), list(cases()))
 def test_first_commands_agree_with_the_dashboard(program, path, case, collection):
     script = f"const collection = {collection!r}\n{COMMANDS}"
@@ -91,8 +92,8 @@ def runbooks(text):
         for title, body in zip(titles_and_texts[::2], titles_and_texts[1::2])}
 
 
-@pytest.mark.parametrize(("lab", "case"), [
-    pytest.param(lab, case, marks=pytest.mark.slow) for lab in OWN_NAMES for case in cases_of(lab)])
+@pytest.mark.slow
+@pytest.mark.parametrize(("lab", "case"), [(lab, case) for lab in OWN_NAMES for case in cases_of(lab)])
 def test_every_runbook_runs_with_the_labs_own_names(program, lab, case):
     shown = runbooks(step_text(program, lab, case, "challenge", step=2))
     assert len(shown) == path_of(lab).read_text().count("```javascript")
@@ -138,6 +139,7 @@ def test_a_harmful_repair_passes_without_the_goals_points_and_is_named(program):
     assert "dropIndex" not in impact
 
 
+@pytest.mark.slow
 def test_time_spent_looking_is_not_counted_as_harm(program):
     lines = ['wait("10m")', DROP_AND_BUILD[0], 'wait("10m")', 'switchOff("Others bought")', DROP_AND_BUILD[1]]
     assert "14 of 14 points" in check_repair(program, "slow-queries", "new-filter", [*lines, 'switchOn("Others bought")'])
@@ -170,6 +172,7 @@ def test_larger_servers_for_a_hot_shard_have_to_be_undone(program):
     assert PASSED in check_repair(program, "slow-writes", "rising-keys", [*scaled, 'setTier("M30")'])
 
 
+@pytest.mark.slow
 def test_the_postmortem_lists_the_learners_commands(program):
     output = play(program, "slow-writes", "outgrown", ['setTier("M40")', 'wait("10s")', ":check", ":next", ":chart Timeline"])
     timeline = output.rpartition("Timeline")[2]
@@ -178,6 +181,7 @@ def test_the_postmortem_lists_the_learners_commands(program):
     assert "wait" not in events
 
 
+@pytest.mark.slow
 def test_the_postmortem_counts_the_orders_that_a_full_disk_cost(program):
     repair = [
         'for (const shard of sh.listShards()) sh.addShardToZone(shard._id, "UK")',

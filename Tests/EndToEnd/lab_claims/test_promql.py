@@ -180,6 +180,7 @@ def test_promtool_confirms_every_minute_of_the_labs_rules(program):
     assert result.returncode == 0, (result.stdout + result.stderr)[:4000]
 
 
+@pytest.mark.slow
 def test_queries_are_refused_beyond_the_limit_on_series(program):
     def add_services(names):
         return [f'traffic.service("{name}", {{ servers: 64, time: "1ms" }})' for name in names]
@@ -210,5 +211,6 @@ prometheus.graph("sum by (handler) (http_requests_total)")
     assert "/<b>" not in page
 
 
+@pytest.mark.slow
 def test_a_script_may_still_use_the_name_prometheus(program):
     assert play(program, ["prometheus = { port: 9090 }", "emit(prometheus.port)"]) == [9090]

@@ -11,7 +11,7 @@ from support.mongodb import RealCluster, connect
 from support.paths import ROOT
 from support.tools import require
 
-pytestmark = pytest.mark.timeout(600)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(600)]
 
 LAB = ROOT / "labs/operations/restore.md"
 NIGHTLY, NOON = re.findall(r"^mongodump .* --oplog .*", LAB.read_text(), re.M)

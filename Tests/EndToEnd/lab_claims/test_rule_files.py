@@ -3,6 +3,7 @@
 import json
 import re
 
+import pytest
 import yaml
 
 from .prometheus import EPOCH, dump, label_text, play, promtool, promtool_test, read_series
@@ -110,6 +111,7 @@ ANNOTATIONS = [
 ]
 
 
+@pytest.mark.slow
 def test_an_annotation_is_valid_exactly_if_promtool_says_so(program, rng, sample):
     words = [
         *"{}$.|-+\"'`(),=:_\\ 18eix\n", "", "", "", "{{", "}}", "{{ end }}", "{{ else }}", "{{ continue }}", " $size", " if ",
@@ -131,11 +133,13 @@ def test_an_annotation_is_valid_exactly_if_promtool_says_so(program, rng, sample
     assert [(template, reply) for template, reply, valid in replies if ("error" not in reply) != valid] == []
 
 
+@pytest.mark.slow
 def test_a_question_mark_is_valid_outside_of_braces_and_in_quotes(program):
     text = RULE_FILE.replace("Requests fail", "Do requests fail? # Why?").replace("Down", '"Down?"')
     assert check_files(program, [text]) == [["Errors", "Down?"]]
 
 
+@pytest.mark.slow
 def test_classes_and_final_markers_are_valid_where_promtool_says_so(program):
     patterns = [
         r"[[:digit:]\Q.\E]", r"[\]\Qa\E]", r"[]\Qa\E]", r"[^]\Qa\E]", r"[[:digit:]]\Q.\E", r"[\\Q]", "[[:digit:]*+]", "[]*+]",
@@ -149,6 +153,7 @@ def test_classes_and_final_markers_are_valid_where_promtool_says_so(program):
         assert ("error" in reply) == (promtool("check", "rules", path).returncode != 0), (text, reply)
 
 
+@pytest.mark.slow
 def test_a_rule_cannot_read_the_future_or_have_over_30_labels(program):
     def with_labels(count):
         return RULE_FILE.replace("severity: page", ", ".join(f"label{number}: x" for number in range(count)))
@@ -236,6 +241,7 @@ def assert_same_alerts(folder, series, text, alerts, seconds):
     assert result.returncode == 0, text + (result.stdout + result.stderr)[:3000]
 
 
+@pytest.mark.slow
 def test_damaged_files_with_templates_have_the_alerts_of_promtool(program, rng, sample):
     words = [*"{}$.|-\"'`%( 1", "", "", "{{", "}}", "$value", " | humanize", "end", "{{ $value }}", "\u00a0"]
     cases = []
@@ -252,6 +258,7 @@ def test_damaged_files_with_templates_have_the_alerts_of_promtool(program, rng, 
         assert_same_alerts(program.folder, series, text, alerts, seconds)
 
 
+@pytest.mark.slow
 def test_templates_expand_as_in_promtool(program):
     formats = ["%.2f", "%5.f%%", "%08.3f", "%e", "%g", "%.3g", "%v", "%d", "%.2s"]
     functions = ["humanize", "humanize1024", "humanizeDuration", "humanizePercentage"]
@@ -270,6 +277,7 @@ def test_templates_expand_as_in_promtool(program):
     assert_same_alerts(program.folder, series, text, alerts, 60)
 
 
+@pytest.mark.slow
 def test_a_label_that_keeps_changing_stops_at_the_limit(program):
     rule = {"alert": "Clock", "expr": "(up + 1) * time()", "labels": {"now": "{{ $value }}"}}
     text = json.dumps({"groups": [{"name": "fast", "interval": "50ms", "rules": [rule]}]})

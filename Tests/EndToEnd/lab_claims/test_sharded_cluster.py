@@ -7,6 +7,8 @@ from support.paths import ROOT
 
 from .downloads import play
 
+pytestmark = pytest.mark.slow
+
 LAB = ROOT / "labs/mongodb/sharded-cluster.md"
 DESCRIBE = """
 for (const s of servers.list()) print("process", s.host, s.port, s.role, s.state, s.set, s.member, s.shard, s.auth)

@@ -40,6 +40,7 @@ def test_a_wide_zone_gets_a_remark(play, zones, remark):
     assert remark in text if remark else "also pins" not in text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("target", "has_remark"), [("second", True), ('"shard-01"', False)])
 def test_a_primary_on_the_shard_that_leaves_next_gets_a_remark(play, target, has_remark):
     move = f'db.adminCommand({{ movePrimary: "post", to: {target} }})'
@@ -49,6 +50,7 @@ def test_a_primary_on_the_shard_that_leaves_next_gets_a_remark(play, target, has
     assert ("A colleague will run" in text) == has_remark
 
 
+@pytest.mark.slow
 def test_a_failed_key_shows_the_query_that_asks_every_shard(play):
     reshard = 'sh.reshardCollection("shop.positions", { route: 1, time: "hashed" })'
     text = play("shard-keys", 6, reshard, ":check", ":scene check")

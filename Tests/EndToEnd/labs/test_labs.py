@@ -1,4 +1,4 @@
-"""Every lab passes with one seed in the gate, and with many in `make test-all`."""
+"""The gate tests every lab once. `make test-all` also tests each strictly, and with many seeds."""
 
 import re
 import shutil
@@ -21,20 +21,25 @@ def checkout(program_path, tmp_path_factory):
     return Program(program_path, folder)
 
 
-def unaccepted_risks(program, lab):
+def unaccepted_risks(program, lab, *options):
     """Fails unless the lab passes."""
-    result = program.run("test", lab, "--strict", timeout=None)
+    result = program.run("test", lab, *options, timeout=None)
     assert result.returncode == 0, result.stdout + result.stderr
     return UNACCEPTED_RISK.findall(result.stdout + result.stderr)
 
 
 @pytest.mark.parametrize("lab", LAB_IDS)
-def test_strict(checkout, lab):
+def test_lab(checkout, lab):
     assert unaccepted_risks(checkout, lab) == []
 
 
+@pytest.mark.parametrize("lab", slow_except(LAB_IDS, ["mongodb/documents", "elastic/multi-region"]))
+def test_strictly(checkout, lab):
+    assert unaccepted_risks(checkout, lab, "--strict") == []
+
+
 @pytest.mark.timeout(TIMEOUT_FOR_MANY_SEEDS)
-@pytest.mark.parametrize("lab", slow_except(LAB_IDS, ["mongodb/queries"]))
+@pytest.mark.parametrize("lab", slow_except(LAB_IDS, ["elastic/transactions"]))
 def test_with_several_seeds(checkout, sample, lab):
     checkout.output("test", lab, "--seeds", sample(2, 20), timeout=None)
 

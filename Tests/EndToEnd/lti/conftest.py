@@ -1,20 +1,14 @@
-import random
-
 import pytest
 from support.program import Program
-from support.slow import slow_except
 
 from .lms import Canvas, Moodle
 from .servers import ShardLab
 from .world import World
 
 
-def pytest_generate_tests(metafunc):
-    """A test with the argument `kind` runs against one of the two models in the gate, and against both with --all."""
-    if "kind" in metafunc.fixturenames:
-        kinds = [Canvas, Moodle]
-        chosen = random.Random(f"{metafunc.function.__name__} {metafunc.config.getoption('seed')}").choice(kinds)
-        metafunc.parametrize("kind", slow_except(kinds, [chosen]))
+@pytest.fixture(params=[Canvas, Moodle])
+def kind(request):
+    return request.param
 
 
 @pytest.fixture(scope="package")

@@ -61,7 +61,6 @@ def test_lost_response(world, kind):
     assert [lesson.instructor.queue[state] for state in ("sent", "refused", "kept")] == [1, 0, 0]
 
 
-@pytest.mark.slow
 def test_late_score(world, kind):
     """A score that arrives late does not replace a newer one."""
     lesson = Class(world, kind())

@@ -1,5 +1,6 @@
 """The page for choosing labs, in Chromium and in the platform's frame."""
 
+import pytest
 from support.accessibility import SCREENS, assert_accessible
 from support.learners import zipped
 
@@ -47,6 +48,7 @@ def test_selecting_several_labs(world, browser, screenshot):
     assert (person.faults, person.context.cookies()) == ([], [])
 
 
+@pytest.mark.slow
 def test_accessible_and_works_without_scripts(world, browser, screenshot, sample):
     """The picker is accessible, and works without JavaScript."""
     lesson, person = Class(world, Canvas()), picker_user(browser, **FRAME)
@@ -72,6 +74,7 @@ def test_accessible_and_works_without_scripts(world, browser, screenshot, sample
     assert lesson.course.links[-1].custom["lab"] == LAB
 
 
+@pytest.mark.slow
 def test_uploaded_labs(world, browser, tmp_path, screenshot):
     """Uploaded labs are offered to their own class only."""
     lesson, person = Class(world, Moodle()), picker_user(browser, **FRAME)

@@ -2,9 +2,12 @@
 
 import shutil
 
+import pytest
+
 from .using import output, solve_and_verify_a_lab
 
 
+@pytest.mark.slow
 def test_works_after_the_clone_is_deleted(built_clone, tmp_path):
     output("make", "--assume-old=build", "install", f"PREFIX={tmp_path}/.local", cwd=built_clone)
     shutil.rmtree(built_clone)

@@ -62,7 +62,7 @@ def sql(program, statement):
         return db.execute(statement).fetchall()
 
 
-@pytest.mark.parametrize("has_all_labs", [pytest.param(False, marks=pytest.mark.slow), True])
+@pytest.mark.parametrize("has_all_labs", [False, True])
 def test_a_released_class_keeps_its_grades_and_courses(program, has_all_labs):
     folder = RELEASED / "0.10.0"
     (program.folder / "data").mkdir()
@@ -88,7 +88,7 @@ def test_a_released_class_keeps_its_grades_and_courses(program, has_all_labs):
     assert program.json("progress", "--courses", "--data-dir", "data") == courses
 
 
-@pytest.mark.parametrize("database", ["sqlite", pytest.param("postgres", marks=pytest.mark.slow)])
+@pytest.mark.parametrize("database", ["sqlite", "postgres"])
 def test_a_puzzle_is_graded_only_while_it_is_homework(program, request, database):
     store = ["--store", request.getfixturevalue("postgres").new_database()] if database == "postgres" else []
     with serve(program, *store) as server:
@@ -103,7 +103,6 @@ def test_a_puzzle_is_graded_only_while_it_is_homework(program, request, database
         assert skills(instructor) == {"Ada": "solved without hints in 1 of 4 cases"}
 
 
-@pytest.mark.slow
 def test_an_uploaded_puzzle_is_not_assigned(server, instructor):
     instructor.upload("/classes/1/packs", "pack", "own.zip", zipped("own/fruit", PUZZLE_TEXT))
     eventually(lambda: 'value="own/fruit"' in instructor.get("/classes/1/labs"), "the pack's check", interval=0.2)
@@ -238,7 +237,6 @@ def test_another_one_neither_fills_the_store_nor_uses_up_a_quota(program, server
     assert grades(instructor)[1][LAB] == "4"
 
 
-@pytest.mark.slow
 def test_a_lab_and_its_puzzle_link_to_each_other_and_no_page_names_a_case(server):
     ada = Player(server.port).join("Ada")
     assert re.search(f'Taught in <a href="{LAB_PATH}">The shop', ada.page())

@@ -58,11 +58,13 @@ def level(test, version, database, oldest):
     if version == oldest:
         return ()
     if test in (test_unfinished_attempts_continue, test_stored_work_is_submitted_and_verified_with_the_same_points):
-        is_sampled = version in FINAL and database == "sqlite"
+        is_in_gate = version in FINAL and database == "sqlite"
+    elif test is test_only_commands_that_write_migrate:
+        is_in_gate = version == VERSIONS[-1]
     else:
-        is_sampled = database == "sqlite" or test in (
+        is_in_gate = database == "sqlite" or test in (
             test_progress_is_the_same, test_links_join_codes_and_grades_are_the_same)
-    return () if is_sampled else pytest.mark.slow
+    return () if is_in_gate else pytest.mark.slow
 
 
 def pytest_generate_tests(metafunc):
@@ -402,11 +404,8 @@ def test_stored_work_is_submitted_and_verified_with_the_same_points(program, sto
         each["file"]: each["result"]["steps"] for each in submitted}
 
 
-def test_submissions_verify_with_the_same_results(program, folder, sample):
+def test_submissions_verify_with_the_same_results(program, folder):
     shutil.copytree(folder / "submissions", program.folder / "submissions")
     expected = recorded(folder, "verify.json")
-    if folder.name not in (VERSIONS[0], VERSIONS[-1]):
-        expected = sample(expected[::4], expected)
     install_packs(program, folder)
-    paths = sample([each["file"] for each in expected], ["submissions"])
-    assert_contains(program.json("verify", *paths, "--data-dir", "packs"), expected)
+    assert_contains(program.json("verify", "submissions", "--data-dir", "packs"), expected)

@@ -1,6 +1,9 @@
 """The parts of `bench serve` that simulate a class get results and playbacks from the server."""
 
+import pytest
 
+
+@pytest.mark.slow
 def test_paced_lesson_and_room(program):
     results = program.json("bench", "serve", "--part", "paced", "--part", "room", "--divisor", "50")
     values = {each["name"]: each["value"] for each in results}

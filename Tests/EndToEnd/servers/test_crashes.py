@@ -6,7 +6,6 @@ import time
 import pytest
 from support.learners import working
 from support.postgres import Standby, with_ports
-from support.slow import slow_except
 from support.waiting import eventually
 
 from .deployment import Deployment, get
@@ -34,7 +33,8 @@ def test_kills_lose_no_acknowledged_input(program, own_postgres, rng, sample):
             assert deployment.query(COUNT_LINES.format(name=learners[0].name)) == [str(learners[0].inputs)]
 
 
-@pytest.mark.parametrize("_round", slow_except(range(10), [0]))
+@pytest.mark.slow
+@pytest.mark.parametrize("_round", range(10))
 def test_failover_loses_no_acknowledged_input(program, own_postgres, rng, _round):
     primary = own_postgres
     # A commit waits until the standby has stored it, not until it has applied it. So the base backup must include this.

@@ -47,6 +47,7 @@ def test_database_is_down(deployment, learner):
     assert_recovery(deployment, learner)
 
 
+@pytest.mark.slow
 def test_database_hangs(deployment, learner):
     with concurrent.futures.ThreadPoolExecutor(BLOCKED_REQUESTS) as pool:
         deployment.postgres.signal_all(signal.SIGSTOP)

@@ -4,6 +4,7 @@ import concurrent.futures
 import signal
 import socket
 
+import pytest
 from support.learners import working
 from support.processes import is_running
 from support.waiting import TIMEOUT, eventually
@@ -31,6 +32,7 @@ def restart(node):
     node.start().wait_until_ready()
 
 
+@pytest.mark.slow
 def test_draining_server_finishes_its_requests(program, postgres):
     """Bypasses the proxy. The drain time is long, and Ctrl-C ends it."""
     deployment = Deployment(program, postgres, "--drain", "600")

@@ -18,6 +18,7 @@ def assert_is_now(client):
     assert before - timedelta(minutes=1) < time < datetime.now(UTC) + timedelta(minutes=1), time
 
 
+@pytest.mark.slow
 def test_ttl_index_expires_documents_with_client_dates(sandbox, client):
     assert_is_now(client)
     client.db.a.create_index("at", expireAfterSeconds=3_600)
@@ -28,6 +29,7 @@ def test_ttl_index_expires_documents_with_client_dates(sandbox, client):
     assert client.db.a.count_documents({}) == 0
 
 
+@pytest.mark.slow
 def test_waits_longer_than_a_lab_may(start):
     sandbox = start("--shards", 0, "--replicas", 1)
     documents = sandbox.client().db.a
@@ -39,6 +41,7 @@ def test_waits_longer_than_a_lab_may(start):
     assert documents.count_documents({}) == 0
 
 
+@pytest.mark.slow
 def test_a_fault_ends_while_no_client_sends_anything(sandbox, connect):
     connection = connect(sandbox)
     assert connection.run({"shardlab": "faults.pause", "arguments": ["mongos", "300ms"]})["ok"] == 1
@@ -60,6 +63,7 @@ def test_restore_resets_data_faults_and_the_clock(sandbox, client):
         assert_is_now(client)
 
 
+@pytest.mark.slow
 def test_sessions_continue_after_a_restore_and_cursors_do_not(sandbox, client):
     client.db.a.insert_many([{} for _ in range(5)])
     sandbox.admin("save", "filled")
@@ -78,6 +82,7 @@ def test_sessions_continue_after_a_restore_and_cursors_do_not(sandbox, client):
     assert len(list(cursors[1])) == 4
 
 
+@pytest.mark.slow
 def test_restore_interrupts_a_waiting_command(sandbox, client, connect):
     client.db.a.insert_one({"_id": 1})
     sandbox.admin("save")
@@ -106,6 +111,7 @@ def test_lists_what_has_happened(sandbox, client):
     assert sandbox.admin("cluster.rollbacks") == []
 
 
+@pytest.mark.slow
 def test_help_lists_the_methods_of_a_namespace(sandbox):
     assert "oneWayPartition(" in sandbox.admin("faults.help")
     assert "start(" in sandbox.admin("load.help")
@@ -136,6 +142,7 @@ def test_mistakes_are_explained(sandbox, connect):
     assert connection.run({"shardlab": "save"}, "db")["code"] == 13
 
 
+@pytest.mark.slow
 def test_the_number_of_snapshots_is_limited(sandbox):
     for index in range(32):
         sandbox.admin("save", str(index))

@@ -4,6 +4,8 @@ import pytest
 from pymongo.errors import OperationFailure
 from pymongo.read_concern import ReadConcern
 
+pytestmark = pytest.mark.slow
+
 STATEMENTS = {
     "insert": lambda items, session: items.insert_one({}, session=session),
     "update": lambda items, session: items.update_one({"absent": 1}, {"$set": {"a": 1}}, session=session),

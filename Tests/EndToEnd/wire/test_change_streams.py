@@ -35,6 +35,7 @@ def next_id(stream):
     return eventually(stream.try_next, "an event")["documentKey"]["_id"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("shards", [0, 2])
 @pytest.mark.parametrize("is_opened_before_save", [True, False])
 def test_a_stream_continues_with_the_writes_after_a_restore(start, shards, is_opened_before_save):
@@ -54,6 +55,7 @@ def test_a_stream_continues_with_the_writes_after_a_restore(start, shards, is_op
         assert next_id(stream) == "new"
 
 
+@pytest.mark.slow
 def test_a_waiting_stream_continues_after_a_restore(sandbox, client, connect):
     client.db.a.insert_one({"_id": "saved"})
     reader = connect(sandbox)
@@ -68,6 +70,7 @@ def test_a_waiting_stream_continues_after_a_restore(sandbox, client, connect):
     assert [event["documentKey"] for event in reader.run(get_more, "db")["cursor"]["nextBatch"]] == [{"_id": "new"}]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("option", ["resume_after", "start_after"])
 def test_a_resume_token_from_the_discarded_future_is_refused(sandbox, client, option):
     sandbox.admin("save")

@@ -21,6 +21,7 @@ def fail_command(client, **data):
     client.admin.command("configureFailPoint", "failCommand", mode={"times": 1}, data=data)
 
 
+@pytest.mark.slow
 def test_500_connections_alongside_clients_that_stop_reading_or_die(sandbox, client, connect):
     client.db.large.insert_one({"text": "x" * 4_000_000})
     before = status(client)["network"]["bytesOut"]
@@ -38,6 +39,7 @@ def test_500_connections_alongside_clients_that_stop_reading_or_die(sandbox, cli
     assert status(client)["network"]["bytesOut"] - before < 50_000_000
 
 
+@pytest.mark.slow
 def test_stalled_uploads_are_closed_when_the_buffers_are_full(sandbox, client, connect):
     start = struct.pack("<iiii", 48_000_000, 1, 0, raw.OP_MSG) + bytes(47_000_000)
     stalled = [connect(sandbox) for _ in range(13)]
@@ -49,6 +51,7 @@ def test_stalled_uploads_are_closed_when_the_buffers_are_full(sandbox, client, c
     client.db.a.insert_one({})
 
 
+@pytest.mark.slow
 def test_a_transaction_parks_only_the_conflicting_write_and_survives_its_connection(sandbox, client, connect):
     client.db.a.insert_one({"_id": 1, "n": 0})
     session = {"id": bson.Binary.from_uuid(uuid.uuid4())}
@@ -91,6 +94,7 @@ def test_fail_command_hits_only_the_named_application(sandbox, client):
         named.db.a.find_one()
 
 
+@pytest.mark.slow
 def test_close_connection_closes_the_socket_and_the_driver_retries(sandbox, client):
     fail_command(client, failCommands=["insert"], closeConnection=True)
     with pytest.raises(AutoReconnect):
@@ -100,6 +104,7 @@ def test_close_connection_closes_the_socket_and_the_driver_retries(sandbox, clie
     assert client.db.a.count_documents({}) == 1
 
 
+@pytest.mark.slow
 def test_block_connection_holds_only_that_reply(sandbox, client, connect):
     fail_command(client, failCommands=["count"], blockConnection=True, blockTimeMS=3_600_000)
     blocked = connect(sandbox)
@@ -110,6 +115,7 @@ def test_block_connection_holds_only_that_reply(sandbox, client, connect):
     assert blocked.receive().document["ok"] == 1
 
 
+@pytest.mark.slow
 def test_fail_command_applies_to_a_handshake(sandbox, client, connect):
     fail_command(client, failCommands=["hello"], errorCode=91, appName="shop")
     hello = {"hello": 1, "client": {"application": {"name": "shop"}}}

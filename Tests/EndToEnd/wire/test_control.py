@@ -27,6 +27,7 @@ def test_commands_work_while_the_only_router_is_down(program, options):
     assert listed["result"] == [killed["result"]]
 
 
+@pytest.mark.slow
 def test_a_bad_line_gets_an_error_and_the_next_one_runs(program):
     bad = ["", "wait 5s", "[]", '{"ping": 1}', "[" * 5000, command("save", "x" * 2_000_000)]
     *errors, last = replies(program, [*bad, command("faults.list")])
@@ -34,6 +35,7 @@ def test_a_bad_line_gets_an_error_and_the_next_one_runs(program):
     assert last["result"] == []
 
 
+@pytest.mark.slow
 def test_exits_on_a_signal_while_the_input_is_open(program):
     with program.start(*SANDBOX, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
         print(command("faults.list"), file=process.stdin, flush=True)

@@ -26,6 +26,7 @@ def values(result):
     return next(json.loads(line) for line in result.stdout.splitlines() if line.startswith("["))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("content", "expected"),
     [

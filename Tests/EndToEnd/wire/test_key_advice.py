@@ -48,6 +48,7 @@ def readings(rng, days):
     ]
 
 
+@pytest.mark.slow
 def test_a_verdict_does_not_depend_on_the_last_day_of_the_export(program, export, rng):
     bad = ["month,device", "week,device", "minute", '{ minute: "hashed" }', '{ month: "hashed", device: 1 }']
     good = ["device,at", '{ device: 1, month: 1, event: "hashed" }', '{ event: "hashed" }', '{ at: "hashed" }']
@@ -58,6 +59,7 @@ def test_a_verdict_does_not_depend_on_the_last_day_of_the_export(program, export
         assert [key["verdict"] for key in keys] == ["ruledOut"] * len(bad) + ["notRuledOut"] * len(good), days
 
 
+@pytest.mark.slow
 def test_a_hashed_minute_is_ruled_out_in_any_notation(program, export, rng):
     documents = [
         {"at": each["at"], "date": each["minute"], "text": f"{each['minute']:%Y-%m-%dT%H:%M}",
@@ -74,6 +76,7 @@ def test_a_hashed_minute_is_ruled_out_in_any_notation(program, export, rng):
 STATUS = '{ status: 1, number: "hashed" }'
 
 
+@pytest.mark.slow
 def test_a_status_is_questioned_and_not_proposed_first(program, export):
     file = export([order | {"status": "open" if n % 50 == 7 else "done"} for n, order in enumerate(orders())])
     keys = program.json("keys", file, '--query={ status: "open" }', "--size=5GB")["keys"]
@@ -81,6 +84,7 @@ def test_a_status_is_questioned_and_not_proposed_first(program, export):
     assert "Does status ever change?" in program.output("keys", file, "--key", STATUS)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("write", "verdict", "warnings"),
     [
@@ -98,17 +102,20 @@ def test_writes_count_for_targeting_and_show_what_changes(program, export, write
     assert ids(key["warnings"])[-1:] == warnings
 
 
+@pytest.mark.slow
 def test_a_rising_key_is_found_in_a_small_file(program, export):
     (key,) = program.json("keys", export(orders()[:100]), "--key", "number")["keys"]
     assert (key["hottestChunk"], ids(key["warnings"])) == (None, ["monotonic"])
 
 
+@pytest.mark.slow
 def test_open_questions_name_their_options(program, export):
     file = export([{"city": order["to"]["city"]} for order in orders()])
     (key,) = program.json("keys", file, "--key", "city")["keys"]
     assert [question["option"] for question in key["unchecked"]] == ["--size", "--order", "--query"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("change", "options", "question"),
     [
@@ -127,12 +134,14 @@ def test_a_doubt_is_reported(program, export, change, options, question):
     assert ids(key["unchecked"]) == [question]
 
 
+@pytest.mark.slow
 def test_proposals_have_no_prose_or_arrays(program, export):
     keys = program.json("keys", export(), "--query", '{ note: "$$doc.note", tags: "a", tenant: 7 }')["keys"]
     assert next(iter(keys[0]["key"])) == "tenant"
     assert not {"note", "tags", "status"} & {field for key in keys for field in key["key"]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("key", "query", "shards", "asked", "is_weak"),
     [
@@ -165,6 +174,7 @@ def test_indexes(program, export, queries, indexes):
     assert [" ".join("-" * (sign < 0) + name for name, sign in index["key"].items()) for index in found] == indexes
 
 
+@pytest.mark.slow
 def test_the_shell_agrees(program, export):
     expected = program.json("keys", export(), "--query", TENANT, "--query", TENANT, "--size", "9GiB", "--shards", 6)
     options = f"{{ queries: [{TENANT}, '{TENANT}'], size: '9GiB', shards: 6 }}"
@@ -173,6 +183,7 @@ def test_the_shell_agrees(program, export):
     assert [json.loads(line) for line in output.splitlines() if line.startswith("{")] == [expected]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("query", "message"),
     [
@@ -198,6 +209,7 @@ def test_a_query_that_is_not_valid_or_never_ends_is_refused(program, query, mess
     assert message in result.stderr
 
 
+@pytest.mark.slow
 def test_odd_names_stay_text_in_commands(program, export):
     name = 'a": 1 }); quit(3) // `\n\x1b'
     file = export([{name: n, "2024": n} for n in range(50)])

@@ -32,10 +32,12 @@ def test_cursors_return_every_document(fill):
     assert ids(collection.aggregate([{"$sort": {"_id": 1}}, {"$limit": 18}], batchSize=18)) == everything[:18]
 
 
+@pytest.mark.slow
 def test_a_default_first_batch_of_101_documents_is_limited_in_size(fill):
     assert sorted(ids(fill(101, 200_000).find())) == list(range(101))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("options", [{}, {"batchSize": 20}], ids=["default", "batchSize"])
 def test_get_more_is_limited_in_size(fill, options):
     db = fill(20, 1_000_000).database
@@ -49,12 +51,14 @@ def test_get_more_is_limited_in_size(fill, options):
     assert sum(batches, []) == list(range(20))
 
 
+@pytest.mark.slow
 def test_a_single_batch_is_truncated_and_closes_its_cursor(fill):
     db = fill(20, 1_000_000).database
     cursor = db.command("find", "documents", sort={"_id": 1}, singleBatch=True)["cursor"]
     assert (ids(cursor["firstBatch"]), cursor["id"]) == (list(range(16)), 0)
 
 
+@pytest.mark.slow
 def test_documents_with_one_shard_key_are_cut(database):
     collection = database("large").documents
     collection.database.client.admin.command("shardCollection", collection.full_name, key={"key": 1})
@@ -63,6 +67,7 @@ def test_documents_with_one_shard_key_are_cut(database):
     assert sorted(ids(collection.find({"key": 1}))) == list(range(20))
 
 
+@pytest.mark.slow
 def test_a_list_of_collections_is_cut(database):
     db, names = database("large"), [f"view{number:02}" for number in range(20)]
     for name in names:
@@ -72,6 +77,7 @@ def test_a_list_of_collections_is_cut(database):
     assert sorted(view["name"] for view in db.list_collections(**options)) == names
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("options", [
     {"update": {"$set": {"seen": True}}, "fields": {"text": 1, "copy": "$text"}},
     {"remove": True, "fields": {"text": 1, "copy": "$text"}},

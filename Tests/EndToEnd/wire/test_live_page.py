@@ -2,9 +2,11 @@
 
 import urllib.request
 
+import pytest
 from support.waiting import TIMEOUT, eventually
 
 
+@pytest.mark.slow
 def test_documents_are_labelled_by_the_end_of_their_object_id(start):
     sandbox = start("--web-port", 0)
     client = sandbox.client()

@@ -1,5 +1,9 @@
 """Invalid options are refused with MongoDB's error codes."""
 
+import pytest
+
+pytestmark = pytest.mark.slow
+
 TEXT, SPHERE, PLANE, WILDCARD = {"a": "text"}, {"a": "2dsphere"}, {"a": "2d"}, {"$**": 1}
 ENGINES = [
     ({"wiredTiger": 1}, 2),

@@ -8,6 +8,7 @@ from support.sandbox import Sandbox
 TABLE = "tenant,number\nacme,1\nacme,2\nother,3\nacme,4\n"
 
 
+@pytest.mark.slow
 def test_keys_keep_their_order(program):
     options = ["--key", "{ tenant: 1 }", "--key", '{"number": "hashed"}', "--query", '{ tenant: "$$doc.tenant" }']
     keys = program.json("keys", "-", *options, input=TABLE)["keys"]
@@ -17,6 +18,7 @@ def test_keys_keep_their_order(program):
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "options", "message"),
     [
@@ -36,12 +38,14 @@ def test_mistakes_are_refused(program, text, options, message):
     assert message in result.stderr
 
 
+@pytest.mark.slow
 def test_a_large_file_gets_the_command_for_a_sample(program, tmp_path):
     with open(tmp_path / "all.json", "wb") as file:
         file.truncate(1 << 30)
     assert "mongoexport" in program.run("keys", "all.json").stderr
 
 
+@pytest.mark.slow
 def test_odd_data_is_named_and_stays_text(program):
     documents = [{"a\x1b[2J": value, "day": "2025-01-02"} for value in (1, "\x1b[2J")]
     output = program.output("keys", "-", input=json.dumps(documents))
@@ -59,6 +63,7 @@ def test_shell_and_sandbox_load_a_file(program, tmp_path):
         assert sandbox.client(username="ann", password="secret").test.my_orders.count_documents({}) == 4
 
 
+@pytest.mark.slow
 def test_the_shell_explains_imports(program):
     pasted = '[{"_id": {"$oid": "65a000000000000000000001"}}]'
     for line, expected in [

@@ -7,6 +7,8 @@ from support.program import Program
 from support.sandbox import Sandbox
 from support.waiting import eventually
 
+pytestmark = pytest.mark.slow
+
 # With ten ranges, the server needs only 100 documents.
 PARAMETERS = {
     "analyzeShardKeyNumRanges": 10,

@@ -5,6 +5,8 @@ from support.hosts import HostShell
 
 from .machines import RealMachine
 
+pytestmark = pytest.mark.slow
+
 PLAIN = [*"ab1.,:=@%+é", "--port", "a#", "${x}", "$x."]
 SPECIAL = " ;&|<>()#*{}"
 SCRIPTS = [

@@ -2,6 +2,7 @@
 
 import subprocess
 
+import pytest
 from support.hosts import HostShell
 from support.mongodb import connect
 from support.tools import require
@@ -16,6 +17,7 @@ FILES = [
 ]
 
 
+@pytest.mark.slow
 def test_cells_are_typed_as_by_mongoimport(program, shared_cluster):
     port = shared_cluster().port
     for number, text in enumerate(FILES):

@@ -14,6 +14,8 @@ from support.orders import orders
 from support.tools import require, require_libmongoc
 from support.waiting import TIMEOUT
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def uri(shared_cluster):
@@ -91,7 +93,7 @@ def random_find(chance):
     return {"filter": chosen, "sort": sort, "limit": 20 if sort else 0}
 
 
-@pytest.mark.parametrize("number", [1, 2, *(pytest.param(n, marks=pytest.mark.slow) for n in range(3, 11))])
+@pytest.mark.parametrize("number", range(1, 11))
 def test_the_commands_run_and_the_indexes_help(program, uri, collection, number):
     require_libmongoc()
     documents, chance = orders(number), random.Random(number)

@@ -28,6 +28,8 @@ from support.waiting import TIMEOUT
 
 from .machines import LOOPBACK, RealMachine, SimulatedMachine
 
+pytestmark = pytest.mark.slow
+
 LAB = ROOT / "labs/operations/maintenance.md"
 HOSTS = ["db-1", "db-2", "db-3"]
 FULL_POINTS = 8
@@ -211,7 +213,6 @@ def test_the_cheat_sheet_resyncs_the_stale_member(program):
         assert re.search(r"Resync a stale member +7\b", shell.output(":status"))
 
 
-@pytest.mark.slow
 @pytest.mark.skipif(os.geteuid() != 0, reason="Only root can start a server as another user.")
 @pytest.mark.parametrize(("has_run_as_root", "status", "message"), [
     (False, 100, "Permission denied"), (True, 14, "Failed to read metadata"),
@@ -232,14 +233,12 @@ def test_what_root_has_created_stops_the_service(has_run_as_root, status, messag
     assert message in service.stdout
 
 
-@pytest.mark.slow
 @pytest.mark.timeout(900)
 def test_a_careful_routine_does_no_harm_to_mongodb(tmp_path):
     outcome = outcome_of(careful, tmp_path)
     assert (outcome.fewest_voters, outcome.failed_writes, outcome.lost_writes) == (2, 0, 0)
 
 
-@pytest.mark.slow
 @pytest.mark.timeout(900)
 def test_restarts_without_a_pause_leave_mongodb_without_a_majority(tmp_path):
     outcome = outcome_of(without_a_pause, tmp_path)

@@ -3,6 +3,7 @@
 import contextlib
 import json
 
+import pytest
 from support.hosts import HostShell
 from support.ports import free_ports
 
@@ -78,6 +79,7 @@ def play(machine, port):
     return [[json.dumps(row) for row in rows] for rows in results]
 
 
+@pytest.mark.slow
 def test_updates_are_logged_and_replayed_as_on_the_server(program):
     [port] = free_ports(1)
     with HostShell.in_lab(program, hosts=["localhost"]) as shell:

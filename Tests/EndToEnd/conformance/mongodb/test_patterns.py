@@ -27,6 +27,7 @@ def answer(collection, pattern, options, strings):
         return None if REFUSAL in str(error) else error.code
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(900)
 def test_generated_patterns_match_alike(program, shared_cluster, sample):
     """The seed does not follow --seed, because about one pattern in 30,000 meets a bug of the server's PCRE2."""

@@ -75,6 +75,7 @@ def test_kind_of_plan(real, simulated, indexes, options):
     assert run(simulated, options) == run(real, options)
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(900)
 def test_generated_plans(real, simulated, sample, pytestconfig):
     """The seeds do not follow --seed, because an arbitrary small sample can miss the thresholds by chance."""

@@ -8,8 +8,6 @@ from support.ports import free_ports
 
 from .machines import LOOPBACK
 
-slow_with_mongodb = pytest.mark.parametrize(
-    "machine", ["sandbox", pytest.param("real", marks=pytest.mark.slow)], indirect=True)
 SECONDARY, RECOVERING = 2, 3
 MISTAKES = {
     "mongod --dbpath missing": "NonExistentPath: Data directory .*missing not found",
@@ -32,6 +30,7 @@ MISTAKES = {
 }
 
 
+@pytest.mark.slow
 def test_mistakes_of_beginners(machine):
     used, free = free_ports(2)
     machine.mongod(used, "--replSet r")
@@ -45,6 +44,7 @@ def test_mistakes_of_beginners(machine):
         line: reply for line, reply in replies.items() if not (reply.failed and re.search(mistakes[line], reply.text))}
 
 
+@pytest.mark.slow
 def test_valid_settings_and_a_private_key_file_are_accepted(machine):
     [port] = free_ports(1)
     machine.output("echo c2VjcmV0 > key && chmod 400 key")
@@ -102,6 +102,7 @@ def start_set(machine, options=""):
     return sorted(ports, key=lambda port: port != primary)
 
 
+@pytest.mark.slow
 def test_a_primary_hands_over_when_it_stops_cleanly(machine):
     primary, *others = start_set(machine)
     assert machine.command(primary, "shop", shutdown=1)["code"] == 13
@@ -110,6 +111,7 @@ def test_a_primary_hands_over_when_it_stops_cleanly(machine):
     assert machine.succeed(successor, "shop", count="orders")["n"] == 1
 
 
+@pytest.mark.slow
 def test_a_killed_primary_has_no_successor_before_the_election_timeout(machine):
     primary, *others = start_set(machine)
     machine.kill(primary, "-9")
@@ -118,7 +120,7 @@ def test_a_killed_primary_has_no_successor_before_the_election_timeout(machine):
     assert machine.command(others[0], "shop", insert="orders", documents=[{}])["code"] == 10107
 
 
-@slow_with_mongodb
+@pytest.mark.slow
 def test_a_stale_member_recovers_only_on_an_empty_directory(machine):
     # MongoDB truncates its oplog only after a checkpoint.
     options = "--oplogSize 1 --syncdelay 1"
@@ -148,6 +150,7 @@ def test_a_stale_member_recovers_only_on_an_empty_directory(machine):
     assert machine.succeed(stale, "shop", **read)["cursor"]["firstBatch"] == [{"_id": 1}]
 
 
+@pytest.mark.slow
 def test_an_index_build_waits_for_its_commit_quorum(machine):
     primary, _, stopped = start_set(machine)
     machine.kill(stopped, "-9")
@@ -165,7 +168,7 @@ def test_an_index_build_waits_for_its_commit_quorum(machine):
     assert {index["name"] for index in indexes} == {"_id_", "majority", "two"}
 
 
-@slow_with_mongodb
+@pytest.mark.slow
 def test_each_member_has_its_own_oplog_size_and_keeps_it(machine):
     ports = start_set(machine, "--oplogSize 990")
     assert machine.command(ports[1], "admin", replSetResizeOplog=1, size=989)["code"] == 2
@@ -177,7 +180,7 @@ def test_each_member_has_its_own_oplog_size_and_keeps_it(machine):
     assert [machine.succeed(port, "local", **stats)["maxSize"] / 2**20 for port in ports] == [990, 2000, 990]
 
 
-@slow_with_mongodb
+@pytest.mark.slow
 def test_an_idle_set_writes_no_ops(machine):
     [port] = free_ports(1)
     machine.mongod(port, "--replSet r")

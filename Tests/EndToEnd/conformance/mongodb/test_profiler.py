@@ -8,6 +8,8 @@ from support.mongodb import RealCluster, connect
 from support.program import Program
 from support.sandbox import Sandbox
 
+pytestmark = pytest.mark.slow
+
 COUNTS = ["nreturned", "ninserted", "nMatched", "nModified", "nUpserted", "ndeleted", "errCode", "errName"]
 PLAN = ["planSummary", "keysExamined", "docsExamined", "hasSortStage"]
 SETTINGS = [

@@ -10,6 +10,8 @@ from support.waiting import eventually
 
 from .answers import masked
 
+pytestmark = pytest.mark.slow
+
 SETTINGS = [
     *({"getLastErrorDefaults": value} for value in ({"w": "majority", "wtimeout": 5000}, {"w": 1, "j": False})),
     *({"getLastErrorDefaults": value} for value in ({"w": 0}, {"x": 1}, 1, {"w": 1, "wtimeout": 0}, {})),
@@ -66,7 +68,6 @@ def demote_primary(client):
     return reconfigure(client, members=[members[0] | {"priority": 0}, *members[1:]])[0]
 
 
-@pytest.mark.slow
 def test_the_primary_must_stay_electable(program):
     with RealCluster(shards=0) as real, connect(real.port) as server:
         reconfigure(server, members=[*configuration(server)["members"], {"_id": 1, "host": real.start_spare("rs0")}])
@@ -98,7 +99,6 @@ def test_parameters_of_a_router(shared_cluster, program):
         assert unrecognised(server, sandbox.client()) == []
 
 
-@pytest.mark.slow
 def test_the_interval_of_the_ttl_monitor(clients):
     for client in clients:
         client.expiry.items.create_index("at", expireAfterSeconds=0)

@@ -15,6 +15,8 @@ from support.waiting import eventually
 from .machines import RealMachine
 from .test_restoring import UNIQUE_INDEX, Shop
 
+pytestmark = pytest.mark.slow
+
 # The routines cover the first three steps, which repair the drop.
 FULL_POINTS = 20
 ONE_PASS = """
@@ -93,7 +95,6 @@ def test_only_the_careful_routine_earns_full_points(program, name):
     assert (points_in_lab(program, routine) == FULL_POINTS) == is_careful
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ROUTINES)
 def test_only_the_careful_routine_loses_nothing_with_mongodb(tmp_path, name):
     routine, is_careful = ROUTINES[name]

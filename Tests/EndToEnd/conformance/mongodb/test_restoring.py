@@ -10,7 +10,6 @@ from support.paths import ROOT
 from support.sandbox import Sandbox
 
 from .machines import RealMachine
-from .test_processes import slow_with_mongodb
 
 SUMMARY = yaml.safe_load((ROOT / "labs/operations/restore.md").read_text().split("---\n")[1])["commands"]
 DUMP, LAST_ENTRY, SAVE_OPLOG, RESTORE, REPLAY, RESCUE, BRING_BACK, RENAME, _ = (
@@ -154,10 +153,12 @@ def assert_every_state_can_be_restored(live, spare, rng, count):
         assert spare.contents() == contents, newest
 
 
+@pytest.mark.slow
 def test_a_dump_and_a_replay_restore_every_state(machine, rng, sample):
     assert_every_state_can_be_restored(Shop.start(machine, "live"), Shop.start(machine, "spare"), rng, sample(15, 40))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("servers", ["sandbox to sandbox", "sandbox to real"])
 def test_the_real_tools_dump_and_replay_with_the_sandbox(program, servers, rng, sample):
     with contextlib.ExitStack() as stack:
@@ -169,6 +170,7 @@ def test_the_real_tools_dump_and_replay_with_the_sandbox(program, servers, rng, 
         assert_every_state_can_be_restored(live, spare, rng, sample(10, 40))
 
 
+@pytest.mark.slow
 def test_mistakes_get_the_messages_of_the_tools(machine):
     shop = Shop.start(machine, "live")
     shop.command(insert="orders", documents=[{"_id": 1}])
@@ -196,6 +198,7 @@ def test_the_usual_commands_restore_the_same_collections(machine):
             assert machine.succeed(shop.port, "copy", drop=name)["nIndexesWas"] == 2, line
 
 
+@pytest.mark.slow
 def test_the_cheat_sheet_restores_one_collection_and_refuses_a_stale_copy(machine):
     shop = Shop.start(machine, "live")
     shop.command(createIndexes="orders", indexes=[UNIQUE_INDEX])
@@ -218,6 +221,7 @@ def test_the_cheat_sheet_restores_one_collection_and_refuses_a_stale_copy(machin
     assert machine.type(f"{RENAME} {shop.address}").failed
 
 
+@pytest.mark.slow
 def test_a_unique_index_of_the_dump_stops_a_replay(machine):
     shop = Shop.start(machine, "live")
     shop.command(createIndexes="orders", indexes=[UNIQUE_INDEX])
@@ -240,7 +244,7 @@ def test_a_unique_index_of_the_dump_stops_a_replay(machine):
     assert [order["_id"] for order in shop.orders()] == ["paid", "second"]
 
 
-@slow_with_mongodb
+@pytest.mark.slow
 def test_the_role_restore_replays_inserts_but_no_updates(machine):
     shop = Shop.start(machine, "live")
     shop.command(insert="orders", documents=[{"_id": 1}])
@@ -257,7 +261,7 @@ def test_the_role_restore_replays_inserts_but_no_updates(machine):
     assert "(Unauthorized) not authorized" in machine.type(f"{replay} {shop.address}").text
 
 
-@slow_with_mongodb
+@pytest.mark.slow
 def test_a_full_restore_through_a_router_must_leave_out_config(machine):
     config, shard, router = free_ports(3)
     machine.mongod(config, "--replSet cfg --configsvr")
@@ -276,6 +280,7 @@ def test_a_full_restore_through_a_router_must_leave_out_config(machine):
     assert shop.orders() == [{"_id": 1}]
 
 
+@pytest.mark.slow
 def test_a_restore_keeps_newer_documents_unless_it_drops_them(machine):
     shop = Shop.start(machine, "live")
     shop.command(insert="orders", documents=[{"_id": 1}, {"_id": 2}])
@@ -288,6 +293,7 @@ def test_a_restore_keeps_newer_documents_unless_it_drops_them(machine):
     assert shop.orders() == [{"_id": 1}, {"_id": 2}]
 
 
+@pytest.mark.slow
 def test_a_gap_in_the_oplog_is_no_error_and_the_limit_is_exclusive(machine):
     shop = Shop.start(machine, "live")
     shop.command(insert="orders", documents=[{"_id": 1}])
@@ -301,6 +307,7 @@ def test_a_gap_in_the_oplog_is_no_error_and_the_limit_is_exclusive(machine):
     assert shop.orders() == [{"_id": 1}, {"_id": 3}]
 
 
+@pytest.mark.slow
 def test_apply_ops(machine):
     shop = Shop.start(machine, "live")
     shop.command(insert="orders", documents=[{"_id": 1, "old": True}])

@@ -92,6 +92,7 @@ def test_file(program, server_answers, scenario):
     assert counts["different"] == 0
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(1700)
 def test_generated(program, server_answers, sample, pytestconfig):
     """The seeds do not follow --seed, because an arbitrary small sample can miss the threshold by chance."""

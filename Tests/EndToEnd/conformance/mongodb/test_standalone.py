@@ -2,11 +2,13 @@
 
 import re
 
+import pytest
 from support.mongodb import FAST_ELECTIONS
 from support.ports import free_ports
 
 from .machines import LOOPBACK
-from .test_processes import slow_with_mongodb
+
+pytestmark = pytest.mark.slow
 
 INSERT = {"insert": "orders", "documents": [{}]}
 REFUSED = [
@@ -45,7 +47,6 @@ def test_a_standalone_stores_data_and_refuses_replication(machine):
     assert "(1 document)" in machine.output(f"mongodump --host 127.0.0.1 --port {port}")
 
 
-@slow_with_mongodb
 def test_a_set_keeps_the_data_of_its_initiator_only(machine):
     ports = first, second = free_ports(2)
     for port, database in [(first, "shop"), (second, "other")]:

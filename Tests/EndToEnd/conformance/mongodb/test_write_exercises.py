@@ -175,6 +175,7 @@ db.others.insertOne({{ _id: 0 }})
     return (record["right"] for record in records)
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(900)
 def test_verdicts_agree_with_the_data_on_mongodb(program, shared_cluster, rng, sample):
     differences, kinds = [], collections.Counter()

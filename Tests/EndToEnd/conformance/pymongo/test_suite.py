@@ -27,7 +27,7 @@ WORKERS = 4
 REQUIRED_PERCENT = 98
 RUN_TIMEOUT = 1700
 
-pytestmark = pytest.mark.timeout(2 * RUN_TIMEOUT)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(2 * RUN_TIMEOUT)]
 
 
 @pytest.fixture
@@ -95,7 +95,6 @@ def test_sample(percent_passed, pytestconfig):
         percent_passed(sample=SAMPLE, seed=pytestconfig.getoption("seed"))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("part", range(PARTS), ids=lambda part: f"part{part + 1}")
 def test_everything(percent_passed, part):
     assert percent_passed(part=part, parts=PARTS) >= REQUIRED_PERCENT

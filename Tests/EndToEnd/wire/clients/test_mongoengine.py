@@ -3,6 +3,8 @@
 import pytest
 from support.tools import missing
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def models(cluster, db):

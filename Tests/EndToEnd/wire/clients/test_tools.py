@@ -29,6 +29,7 @@ def tool(cluster, call):
     return lambda name, *arguments: call(name, "--uri", cluster.uri, *arguments)
 
 
+@pytest.mark.slow
 def test_mongoimport_and_mongoexport_keep_every_value(db, tmp_path, tool):
     lines = [json_util.dumps(document, json_options=json_util.CANONICAL_JSON_OPTIONS) for document in DOCUMENTS]
     (tmp_path / "items.json").write_text("\n".join(lines))
@@ -37,6 +38,7 @@ def test_mongoimport_and_mongoexport_keep_every_value(db, tmp_path, tool):
     assert [json.loads(line) for line in exported.splitlines()] == [json.loads(line) for line in lines]
 
 
+@pytest.mark.slow
 def test_mongoimport_merges_csv(db, tmp_path, tool):
     db.items.insert_one({"_id": 1, "name": "old", "kept": True})
     (tmp_path / "items.csv").write_text('_id,name\n1,new\n2,"a, b"\n')
@@ -75,6 +77,7 @@ def test_mongodump_and_mongorestore_keep_documents_indexes_and_options(db, tool,
             assert indexes(copy[name]) == indexes(db[name]), name
 
 
+@pytest.mark.slow
 def test_mongodump_of_the_whole_cluster(db, tmp_path, tool):
     db.items.insert_many(DOCUMENTS[:10])
     tool("mongodump", "--out", "dump")
@@ -83,6 +86,7 @@ def test_mongodump_of_the_whole_cluster(db, tmp_path, tool):
     assert (tmp_path / "dump/config/chunks.bson").stat().st_size
 
 
+@pytest.mark.slow
 def test_mongostat_shows_operations_and_connections(db, tool):
     db.items.insert_many(DOCUMENTS[:10])
     output = tool("mongostat", "--json", "--rowcount", "1", "-O", "opcounters.insert=inserted", "1")

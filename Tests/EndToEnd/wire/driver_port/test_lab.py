@@ -116,6 +116,7 @@ def test_in_a_terminal(program, start_front, skips_failures):
     assert_submission_is_complete(program)
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(900)
 def test_with_serve(program, start_front, skips_failures):
     page = start_front(Page)
@@ -145,6 +146,7 @@ def test_a_server_for_a_class_refuses_the_port(program, option):
     assert "--driver-port is for a single user" in result.stderr
 
 
+@pytest.mark.slow
 def test_a_port_that_is_taken_is_refused(program):
     with socket.create_server(("127.0.0.1", 0)) as taken:
         result = program.run("run", LAB, "--data-dir", "data", "--driver-port", taken.getsockname()[1])

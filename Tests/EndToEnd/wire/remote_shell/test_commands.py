@@ -21,6 +21,7 @@ def test_writes_and_reads_across_batches(db, shell):
     assert db.c.find_one({"a": 1}) == {"_id": 3, "a": 1}
 
 
+@pytest.mark.slow
 def test_transactions(db, shell):
     db.c.insert_one({"_id": 0})
     answers = shell.answers(
@@ -37,6 +38,7 @@ def test_transactions(db, shell):
     assert sorted(db.c.distinct("_id")) == [0, 1, 3, 4]
 
 
+@pytest.mark.slow
 def test_ids_are_unique_and_dates_are_current(db, shell):
     session = "db.getMongo().startSession().getSessionId().id"
     script = f"db.c.insertOne({{ u: UUID(), s: {session}, r: Math.random(), d: new Date() }})"
@@ -51,6 +53,7 @@ def test_ids_are_unique_and_dates_are_current(db, shell):
         assert start <= date <= datetime.datetime.now(datetime.UTC), date
 
 
+@pytest.mark.slow
 def test_shards_chunks_migrations_and_picture(db, shell):
     ns = f"{db.name}.c"
     db.client.admin.command("enableSharding", db.name, primaryShard="shard-01")
@@ -105,6 +108,7 @@ def test_members_and_replica_sets(db, shell):
     assert "not a router" in answers[1]
 
 
+@pytest.mark.slow
 def test_simulation_is_refused_by_name(db, shell):
     calls = {
         "faults.kill": '("shard-01")', "load.start": "({})", "servers.list": "()", "pools.create": '("p")',
@@ -119,11 +123,13 @@ def test_simulation_is_refused_by_name(db, shell):
     assert db.c.count_documents({}) == 0
 
 
+@pytest.mark.slow
 def test_exit_codes(shell):
     assert shell.run("1\n").returncode == 0
     assert shell.run("nothing\n").returncode == 2
 
 
+@pytest.mark.slow
 def test_lines_of_mongosh_scripts(db, shell):
     db.c.insert_one({"_id": 1})
     answers = shell.answers(

@@ -37,6 +37,7 @@ def standalone_port(tmp_path):
             server.kill()
 
 
+@pytest.mark.slow
 def test_declarations_match_the_headers():
     (shim,) = ROOT.glob("Sources/**/CMongoC/shim.h")
     flags = subprocess.check_output([require("pkg-config"), "--cflags", "libmongoc-1.0"], text=True, timeout=TIMEOUT)
@@ -44,6 +45,7 @@ def test_declarations_match_the_headers():
     subprocess.run(call, check=True, timeout=TIMEOUT)
 
 
+@pytest.mark.slow
 def test_missing_library(program, closed_port, tmp_path):
     shell = Shell(program, closed_port)
     (tmp_path / "libmongoc-1.0.so.0").touch()
@@ -51,6 +53,7 @@ def test_missing_library(program, closed_port, tmp_path):
     assert_refused(shell, shell.uri(), "install libmongoc-1.0-0", LD_LIBRARY_PATH=str(tmp_path))
 
 
+@pytest.mark.slow
 def test_falls_back_to_the_library_name_of_version_2(program, sandbox, tmp_path):
     """Debian 12 has only version 1, which stands in for it here."""
     call = [require("clang"), "-print-file-name=libmongoc-1.0.so.0"]
@@ -60,6 +63,7 @@ def test_falls_back_to_the_library_name_of_version_2(program, sandbox, tmp_path)
     assert done.returncode == 0 and "ok: 1" in done.stdout, done.stderr
 
 
+@pytest.mark.slow
 def test_bad_addresses(program, closed_port):
     shell, host = Shell(program, closed_port), f"127.0.0.1:{closed_port}"
     assert_refused(shell, f"mongodb://kim:{PASSWORD}@{host}/", f"Cannot connect to mongodb://kim@{host}/")
@@ -72,6 +76,7 @@ def test_bad_addresses(program, closed_port):
     assert_refused(shell, f"mongodb://{host}/", "Omit them with --uri", "--shards", "3")
 
 
+@pytest.mark.slow
 def test_options_of_other_drivers_are_ignored(program, start):
     port = start().port
     uri = f"mongodb://127.0.0.1:{port}/?uuidRepresentation=standard&appName=@account@&maxConnecting=2"

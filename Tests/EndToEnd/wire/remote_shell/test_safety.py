@@ -3,6 +3,7 @@
 import re
 from base64 import b64encode
 
+import pytest
 from support.waiting import TIMEOUT
 
 from .proxy import Proxy
@@ -13,6 +14,7 @@ READS = {
 }  # fmt: skip
 
 
+@pytest.mark.slow
 def test_prompt_completion_and_pictures_only_read(cluster, db, shell):
     db.client.admin.command("shardCollection", f"{db.name}.orders", key={"_id": 1})
     db.orders.insert_one({"quantity": 1})
@@ -39,6 +41,7 @@ def test_prompt_completion_and_pictures_only_read(cluster, db, shell):
     assert not re.search(r"\$out|\$merge", str(proxy.named("aggregate")))
 
 
+@pytest.mark.slow
 def test_a_script_and_a_paste_stop_at_their_first_error(db, shell):
     db.orders.insert_one({})
     lines = 'db.orders.aggregate([{ $otu: "copy" }])\ndb.orders.drop()\n'
@@ -63,6 +66,7 @@ def test_each_input_is_sent_once(cluster, db, shell):
     assert db.c.find_one()["n"] == 3
 
 
+@pytest.mark.slow
 def test_a_retry_after_a_lost_reply_does_not_write_twice(cluster, db, shell):
     db.c.insert_one({"_id": 1, "n": 0})
     with Proxy(cluster.port, lose="update") as proxy:
@@ -74,6 +78,7 @@ def test_a_retry_after_a_lost_reply_does_not_write_twice(cluster, db, shell):
     assert (answers, db.c.find_one()["n"]) == (["1"], 1)
 
 
+@pytest.mark.slow
 def test_other_writes_are_not_retried(cluster, db, shell):
     db.c.insert_one({"_id": 1, "n": 0})
     for method, options in (("updateMany", ""), ("updateOne", "?retryWrites=false")):
@@ -88,6 +93,7 @@ def test_other_writes_are_not_retried(cluster, db, shell):
     assert db.c.find_one()["n"] == 2
 
 
+@pytest.mark.slow
 def test_the_server_sees_the_shells_session_and_options(cluster, shell):
     with Proxy(cluster.port) as proxy:
         answers = shell.answers(
@@ -100,6 +106,7 @@ def test_the_server_sees_the_shells_session_and_options(cluster, shell):
     assert (insert["writeConcern"], find["$readPreference"]) == ({"w": 1}, {"mode": "nearest"})
 
 
+@pytest.mark.slow
 def test_control_c(cluster, db, shell):
     with Proxy(cluster.port, hold="insert") as proxy, shell.terminal(shell.uri(proxy.port)) as terminal:
         terminal.prompt()
