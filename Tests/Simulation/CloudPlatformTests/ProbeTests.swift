@@ -143,6 +143,19 @@ import Testing
         #expect(try figures(&world, "p")["lostWrites"] == 50)
     }
 
+    /// Labs create the probe's document in advance.
+    @Test func writesOnOneKeyKeepItsDocumentSmall() throws {
+        var world = World()
+        world.run(["insert": "cart", "documents": [["_id": "probe-1", "n": 0, "all": .array([])]]], "shop")
+        try probe(
+            &world,
+            ["name": "p", "from": "eu-west-2", "collection": "shop.cart", "writes": 50, "for": "10s", "keys": 1])
+        world.wait(.seconds(20))
+        #expect(try figures(&world, "p")["lostWrites"] == 0)
+        let stored = world.run(["find": "cart"], "shop")["cursor"]?.document?["firstBatch"]?.array?.first?.document
+        #expect(try #require(stored).bytes.count < 200)
+    }
+
     @Test func failuresOfCommandsAreCountedByCode() throws {
         var world = World()
         world.run(["shardCollection": "shop.cart", "key": ["k": 1]])
@@ -159,8 +172,8 @@ import Testing
         #expect(figures["errors"]?.array?.count == 1)
     }
 
-    /// A primary steps down while writes wait for a majority. A client that retries sees no error and writes nothing
-    /// twice; one that does not retry gets errors.
+    /// A primary steps down while writes wait for a majority. A client that retries sees no error, not even a
+    /// duplicate key; one that does not retry gets errors.
     @Test func retriesRetryableErrorsOnce() throws {
         var world = World(shards: 1)
         let set = SetRef.shard(ShardID(0))
@@ -169,8 +182,8 @@ import Testing
             try probe(
                 &world,
                 [
-                    "name": .string(name), "from": "eu-west-2", "collection": .string("shop.\(name)"), "writes": 50,
-                    "for": "100s", "timeout": "30s", "retry": .bool(retry), "keys": 20,
+                    "name": .string(name), "from": "eu-west-2", "collection": .string("shop.\(name)"), "inserts": 50,
+                    "for": "100s", "timeout": "30s", "retry": .bool(retry),
                 ])
         }
         for _ in 0..<4 {
@@ -185,9 +198,7 @@ import Testing
         #expect(patient["errors"] == [])
         #expect(patient["attempts"] == 5_000)
         #expect(patient["lostWrites"] == 0)
-        let found = world.run(["find": "patient"], "shop")["cursor"]?.document?["firstBatch"]?.array ?? []
-        let all = found.flatMap { $0.document?["all"]?.array ?? [] }
-        #expect(all.count == 5_000 && Set(all).count == 5_000, "once each")
+        #expect(world.run(["count": "patient"], "shop")["n"]?.int64 == 5_000)
         let codes = try figures(&world, "hasty")["errors"]?.array?.compactMap { $0.document?["code"] }
         #expect(try #require(codes).contains(189))
     }

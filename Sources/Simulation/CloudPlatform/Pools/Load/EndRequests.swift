@@ -27,7 +27,10 @@ extension Platform {
         }
         let number: BSONDocument = ["n": .int64(entry.number)]
         var change: BSONDocument = [run.readsOwnWrites ? "$max" : "$set": .document(number)]
-        if run.tracksWrites { change.append("$push", ["all": .int64(entry.number)]) }
+        if run.tracksWrites {
+            let mark = ProbeMark(Int(entry.number))
+            change.append("$bit", ["marks.\(mark.word)": ["or": .int64(mark.bit)]])
+        }
         let update: BSONDocument = ["q": .document(filter), "u": .document(change), "upsert": true]
         var command: BSONDocument = [
             "update": .string(run.namespace.collection), "updates": [.document(update)],

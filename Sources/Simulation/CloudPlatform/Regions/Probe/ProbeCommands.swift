@@ -10,7 +10,7 @@ extension ProbeSpecification {
 }
 
 extension Probe {
-    /// A write sets the number that reads check, and appends it to the document's list so that a loss can be detected.
+    /// A write sets the number that reads check, and leaves its mark in the document so that a loss can be detected.
     func command(_ operation: Int, on namespace: Namespace) -> BSONDocument {
         let entry = operations[operation]
         let filter: BSONDocument = ["_id": .string(specification.key(entry.key))]
@@ -33,9 +33,23 @@ extension Probe {
             ]
             return [("insert", .string(collection)), ("documents", [.document(document)])]
         }
-        let change: BSONDocument = ["$set": ["n": .int64(Int64(number))], "$push": ["all": .int64(Int64(number))]]
+        let mark = ProbeMark(number)
+        let change: BSONDocument = [
+            "$set": ["n": .int64(Int64(number))], "$bit": ["marks.\(mark.word)": ["or": .int64(mark.bit)]],
+        ]
         let update: BSONDocument = ["q": .document(filter), "u": .document(change), "upsert": true]
         return [("update", .string(collection)), ("updates", [.document(update)])]
+    }
+}
+
+/// A write's bit in the field `marks` of its document. A list of numbers would make each write slower than the last.
+struct ProbeMark {
+    let word: String
+    let bit: Int64
+
+    init(_ number: Int) {
+        word = String(number / Int64.bitWidth)
+        bit = 1 << Int64(number % Int64.bitWidth)
     }
 }
 

@@ -90,11 +90,16 @@ extension Platform {
                     "batchSize": 1_000,
                 ], database: namespace.database, cluster: &cluster)
             guard let documents = found["cursor"]?.document?["firstBatch"]?.array else { return nil }
-            var present = Set<Int64>()
+            var words: [String: Int64] = [:]
             for document in documents {
-                for number in document.document?["all"]?.array ?? [] { number.int64.map { _ = present.insert($0) } }
+                for (word, bits) in document.document?["marks"]?.document ?? [:] {
+                    words[word, default: 0] |= bits.int64 ?? 0
+                }
             }
-            return acknowledged.filter { !present.contains(Int64($0)) }
+            return acknowledged.filter { number in
+                let mark = ProbeMark(number)
+                return words[mark.word, default: 0] & mark.bit == 0
+            }
         }
     }
 }
