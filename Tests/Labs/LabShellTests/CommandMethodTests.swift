@@ -24,6 +24,14 @@ import Testing
                 "\nAdditional information: {\n  failingDocumentId: 1,") == true)
     }
 
+    @Test mutating func validationErrorsShowTheirDeepestLevel() throws {
+        _ = bench.run(
+            "db.createCollection('c', { validator: { $jsonSchema: { properties: { a: { maxLength: 1 } } } } })")
+        let source = "db.c.insertOne({ a: 'long' })"
+        let error = try #require(bench.shell.run(source, on: &bench.sandbox).error)
+        #expect(error.rendered(source: source).contains("specifiedAs: { maxLength: 1 }"))
+    }
+
     @Test mutating func bulkWriteOfTheConnectionWritesToSeveralCollections() {
         let write =
             "db.getMongo().bulkWrite([{ namespace: 'test.a', name: 'insertOne', document: { _id: 9 } }, "

@@ -5,6 +5,8 @@ import SimKernel
 struct Inspector {
     /// Shows the scans of a sharded plan, which mongosh's depth hides.
     static let planDepthLimit: Int = 14
+    /// Shows why a validator refuses a document, which is at the deepest level of its report.
+    static let errorDepthLimit: Int = 24
     static let breakLength = 80
     static let compact = 3
 

@@ -28,8 +28,8 @@ extension SchemaTest {
 
     private static func isMultiple(_ value: BSONValue, of divisor: BSONValue) -> Bool {
         if let number = value.int64, let divisor = divisor.int64 { return divisor != 0 && number % divisor == 0 }
-        guard let number = value.double, let divisor = divisor.double else { return false }
-        return number.truncatingRemainder(dividingBy: divisor) == 0
+        // In decimal arithmetic, 19.99 is a multiple of 0.01.
+        return DecimalArithmetic.remainder(DecimalArithmetic.decimal(value), DecimalArithmetic.decimal(divisor)).isZero
     }
 
     private func stringViolation(_ text: String) -> BSONDocument? {
@@ -140,7 +140,8 @@ extension SchemaTest {
         switch self {
         case .properties(let properties):
             let reports = properties.compactMap { name, schema -> BSONValue? in
-                guard let faults = document[name].map(schema.faults), !faults.isEmpty else { return nil }
+                let all = document.values(ofProperty: name).map(schema.faults)
+                guard let faults = all.first, !all.contains(where: \.isEmpty) else { return nil }
                 var report: BSONDocument = ["propertyName": .string(name)]
                 report.append(fieldsOf: schema.heading)
                 report.append("details", .array(faults))
@@ -161,7 +162,7 @@ extension SchemaTest {
             ]
         case .patternProperties(let properties): return Self.fault(of: document, properties)
         case .required(let names):
-            let missing = names.filter { !document.contains($0) }
+            let missing = names.filter { !document.hasProperty($0) }
             return missing.isEmpty ? nil : ["missingProperties": .array(missing.map { .string($0) })]
         case .propertyCount(let limit, let count):
             guard !limit.admits(document.count, count) else { return nil }
@@ -196,11 +197,11 @@ extension SchemaTest {
         of document: BSONDocument, _ dependencies: [(name: String, needs: Dependency)]
     ) -> BSONDocument? {
         let reports = dependencies.compactMap { name, needs -> BSONValue? in
-            guard document.contains(name) else { return nil }
+            guard document.hasProperty(name) else { return nil }
             var report: BSONDocument = ["conditionalProperty": .string(name)]
             switch needs {
             case .properties(let names):
-                let missing = names.filter { !document.contains($0) }
+                let missing = names.filter { !document.hasProperty($0) }
                 if missing.isEmpty { return nil }
                 report.append("missingProperties", .array(missing.map { .string($0) }))
             case .schema(let schema):
@@ -211,6 +212,23 @@ extension SchemaTest {
             return .document(report)
         }
         return reports.isEmpty ? nil : ["failingDependencies": .array(reports)]
+    }
+}
+
+extension BSONDocument {
+    /// The server reads a name with dots as a path, which can lead into each element of an array.
+    fileprivate func values(ofProperty name: String) -> [BSONValue] {
+        guard FieldNames.hasDot(name) else { return self[name].map { [$0] } ?? [] }
+        var values: [BSONValue] = []
+        _ = FieldPath(name).visit(self, leaf: .whole) { element in
+            if let value = element.value { values.append(value) }
+            return false
+        }
+        return values
+    }
+
+    fileprivate func hasProperty(_ name: String) -> Bool {
+        FieldNames.hasDot(name) ? !values(ofProperty: name).isEmpty : contains(name)
     }
 }
 

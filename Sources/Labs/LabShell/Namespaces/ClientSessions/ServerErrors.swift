@@ -54,7 +54,10 @@ extension Machine {
             [("errInfo", "Additional information")]
             + (isBulk ? [("result", "Result"), ("writeErrors", "Write Errors")] : [])
         return shown.compactMap { name, title in
-            error.properties[name].map { "\(title): \(Inspector.text(of: value(of: $0), in: &self))" }
+            guard let property = error.properties[name] else { return nil }
+            var inspector = Inspector(limitBytes: limits.outputBytes)
+            inspector.depthLimit = Inspector.errorDepthLimit
+            return "\(title): \(inspector.text(of: value(of: property), level: 0, in: &self))"
         }.joined(separator: "\n")
     }
 
