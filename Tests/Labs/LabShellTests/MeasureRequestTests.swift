@@ -33,7 +33,13 @@ import Testing
         ("db.lines.find({ order: 1 }).batchSize(1).toArray()", "2 1 2 0"),
         ("joined(join('order'))", "1 1 3 0"),
         ("joined(join('order', { pipeline: [{ $limit: 1 }] }))", "1 1 2 0"),
+        ("joined(join('order', { pipeline: [{ $sort: { n: 1 } }] }))", "1 1 3 0"),
+        ("joined(join('order', { pipeline: [{ $count: 'n' }] }))", "1 1 1 0"),
         ("joined(join('other'))", "1 2 4 0"),
+        ("db.orders.find({ $expr: { $eq: ['$_id', 2] } })", "1 1 0 0"),
+        ("db.lines.aggregate([{ $match: { order: 1 } }, { $group: { _id: 0, n: { $sum: '$order' } } }])", "1 1 0 0"),
+        ("db.lines.aggregate([{ $match: { order: 1 } }, { $set: { n: 1 } }, { $limit: 1 }])", "1 1 1 0"),
+        ("({ pages: [db.orders.find({ _id: 1 }), db.lines.find({ order: 1 }).batchSize(1)] })", "3 1 3 0"),
         ("joined({ $unionWith: 'lines' })", "1 2 4 0"),
         ("db.pages.findOne({ _id: 11 })", "1 1 2 0"),
         ("db.aggregate([{ $documents: [{ _id: 11 }] }, join('_id', { from: 'pages' })])", "1 1 2 0"),
@@ -52,6 +58,7 @@ import Testing
     @Test mutating func aJoinFailsOnlyWithoutAShardThatItNeeds() {
         _ = bench.run("for (const member of 'abc') faults.kill('shard-02-' + member)")
         #expect(bench.run("joined(join('order')).next().l.length") == "2")
+        #expect(bench.run("joined(join('order', { pipeline: [{ $project: { order: 1 } }] })).next().l.length") == "2")
         #expect(bench.run("joined(join('other')).toArray()").contains("FailedToSatisfyReadPreference"))
     }
 
@@ -72,6 +79,26 @@ import Testing
     mutating func namesTheFirstProblem(options: String, problem: String) {
         _ = bench.run("const r = measureRequest(() => db.orders.find().toArray().length, { \(options) })")
         #expect(bench.run("print(r.failed, r.problem)") == problem)
+    }
+
+    @Test(arguments: [
+        ("budget: { shards: 1 }", "commands"), ("returns: 2", "commands"), ("budget: { commands: 0 }", "null"),
+    ])
+    mutating func aResultFromAVariableIsNotWithinBudget(options: String, failed: String) {
+        _ = bench.run("const cached = db.orders.find().toArray()")
+        #expect(bench.run("print(measureRequest(() => cached.length, { \(options) }).failed)") == failed)
+    }
+
+    @Test(arguments: [
+        "db.orders.updateMany(filter, { $set: { n: 1 } })", "db.orders.deleteMany(filter)",
+    ])
+    mutating func aWriteForSeveralShardsGoesToAll(write: String) {
+        _ = bench.run(
+            "sh.splitAt('test.orders', { _id: 20 }); sh.moveChunk('test.orders', { _id: 20 }, sh.addShard('extra').shardAdded)"
+        )
+        _ = bench.run("const shards = filter => measureRequest(() => \(write)).shards")
+        #expect(bench.run("shards({ _id: { $in: [1, 2] } })") == "1")
+        #expect(bench.run("shards({ _id: { $in: [1, 11] } })") == "3")
     }
 
     @Test(arguments: [

@@ -61,7 +61,7 @@ import Testing
 
     @Test(arguments: [
         "db.big.find().sort({ pad: 1 })", "db.big.updateMany({}, { $set: { a: 1 } })",
-        "db.one.aggregate([{ $lookup: { from: 'big', pipeline: [{ $count: 'n' }], as: 'm' } }])",
+        "db.one.aggregate([{ $lookup: { from: 'big', pipeline: [], as: 'm' } }])",
     ]) func generatedDocumentsCountWhenTheyAreCollected(_ source: String) {
         let load = "load.start({ namespace: 'test.big', batch: 5000, batches: 1, documentBytes: 200000 }); wait('1s'); "
         #expect(error(of: load + source).contains("within the sandbox's memory limit"))

@@ -71,7 +71,7 @@ import Testing
 
     private func results(_ stages: [BSONValue], _ documents: [BSONDocument]) throws(CommandError) -> [BSONDocument] {
         let environment = PipelineEnvironment(
-            constants: .none, budget: StepBudget(), read: { _ throws(CommandError) in [] }, chance: Generator(seed: 1))
+            constants: .none, budget: StepBudget(), chance: Generator(seed: 1))
         return try Pipeline(stages).results(of: documents, environment)
     }
 }

@@ -78,6 +78,9 @@ struct UpdateCase: Sendable, CustomTestStringConvertible {
             after: #"{"_id": 1, "g": [85, 82, 80]}"#,
             filter: #"{"g": 80}"#),
         UpdateCase(
+            before: #"{"_id": 1, "g": [5, 7, 9]}"#, update: #"{"$set": {"g.$": 0}}"#,
+            after: #"{"_id": 1, "g": [5, 0, 9]}"#, filter: #"{"g": {"$gte": 7, "$lte": 7}}"#),
+        UpdateCase(
             before: #"{"_id": 4, "g": [{"m": 85}, {"m": 90}]}"#, update: #"{"$inc": {"g.$[].m": 5}}"#,
             after: #"{"_id": 4, "g": [{"m": 90}, {"m": 95}]}"#),
         UpdateCase(

@@ -14,8 +14,8 @@ struct SampleFind {
 
     init(startOf whole: Pipeline) throws(CommandError) {
         if let stage = whole.outputName { throw .badValue("A query must only read, but \(stage) writes.") }
-        let pipeline = try whole.movingFiltersForward()
-        hasJoin = Self.hasJoin(whole)
+        let pipeline = try whole.optimised()
+        hasJoin = whole.hasJoin
         filter = pipeline.leadingFilter
         for (index, stage) in pipeline.afterLeadingFilter.stages.enumerated() where !paging.contains("limit") {
             switch stage {
@@ -23,18 +23,7 @@ struct SampleFind {
                 sort = BSONDocument(pattern.fields.map { ($0.path.text, $0.isDescending ? -1 : 1) })
             case .skip(let count) where paging.isEmpty: paging.append("skip", .integer(count))
             case .limit(let count): paging.append("limit", .integer(count))
-            case .document, .lookup: continue
             default: return
-            }
-        }
-    }
-
-    private static func hasJoin(_ pipeline: Pipeline) -> Bool {
-        pipeline.stages.contains { stage in
-            switch stage {
-            case .lookup, .graphLookup, .unionWith: true
-            case .facet(let facets): facets.contains { hasJoin($0.pipeline) }
-            default: false
             }
         }
     }

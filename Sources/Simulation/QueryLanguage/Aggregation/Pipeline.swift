@@ -4,6 +4,8 @@ import SimKernel
 /// An aggregation pipeline, parsed once.
 package struct Pipeline: Sendable {
     package internal(set) var stages: [Stage]
+    /// The names that a command's `let` and outer pipelines define.
+    let variables: [String]
 
     /// Nesting of pipelines in `$lookup` and `$facet`, as the server's `internalMaxSubPipelineViewDepth`.
     private static let depthLimit = 20
@@ -26,6 +28,7 @@ package struct Pipeline: Sendable {
             throw .location(7_749_501, "Pipeline length must be no longer than \(Self.lengthLimit) stages")
         }
         self.stages = []
+        self.variables = variables
         for (index, value) in stages.enumerated() {
             let parsed = try StageParser.parse(value, variables: variables, depth: depth, constants: constants)
             if parsed.contains(where: \.isOutput), index < stages.count - 1 {
@@ -42,7 +45,6 @@ package struct Pipeline: Sendable {
             }
             self.stages += parsed
         }
-        if depth == 0 { markPushedDownJoins() }
         guard pathLength <= Self.pathLimit else {
             throw .overflow("Nested pipelines must be no longer than \(Self.pathLimit) stages in total")
         }
@@ -90,10 +92,12 @@ package struct Pipeline: Sendable {
         }
     }
 
+    var leadingFilterCount: Int { stages.prefix { if case .match = $0 { true } else { false } }.count }
+
     /// The leading `$match` stages joined into one filter, for routing and indexes; empty if there are none.
     package var leadingFilter: BSONDocument {
         var filters: [BSONDocument] = []
-        for case .match(let matcher) in stages.prefix(while: { if case .match = $0 { true } else { false } }) {
+        for case .match(let matcher) in stages.prefix(leadingFilterCount) {
             filters.append(matcher.filter)
         }
         switch filters.count {
@@ -103,12 +107,12 @@ package struct Pipeline: Sendable {
         }
     }
 
-    /// The stages after the leading filters.
-    package var afterLeadingFilter: Pipeline {
-        var rest = self
-        rest.stages = Array(stages.drop { if case .match = $0 { true } else { false } })
-        return rest
+    package func leadingMatcher(_ constants: ExpressionConstants) throws(CommandError) -> Matcher {
+        try Matcher(leadingFilter, variables: variables, constants: constants)
     }
+
+    /// The stages after the leading filters.
+    package var afterLeadingFilter: Pipeline { droppingFirst(leadingFilterCount) }
 
     /// Whether no `$limit` can end the input early.
     package var readsAllInput: Bool {
@@ -131,10 +135,23 @@ package struct Pipeline: Sendable {
         }
     }
 
-    package func droppingFirst() -> Pipeline {
+    package func droppingFirst(_ count: Int = 1) -> Pipeline {
         var rest = self
-        rest.stages = Array(stages.dropFirst())
+        rest.stages = Array(stages.dropFirst(count))
         return rest
+    }
+
+    func prefix(_ count: Int) -> Pipeline {
+        var start = self
+        start.stages = Array(stages.prefix(count))
+        return start
+    }
+
+    /// This pipeline on the results of another, such as that of a view.
+    package func following(_ first: Pipeline) throws(CommandError) -> Pipeline {
+        var whole = self
+        whole.stages = first.stages + stages
+        return try whole.optimised()
     }
 
     /// The pipeline's results for the given documents.

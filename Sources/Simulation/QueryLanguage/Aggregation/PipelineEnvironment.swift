@@ -1,24 +1,21 @@
-package import BSON
+import BSON
 package import SimKernel
 
 /// What a running pipeline needs from the cluster.
 package struct PipelineEnvironment {
-    var constants: ExpressionConstants
+    package typealias Join = (String, JoinQuery.Kind) -> any JoinedCollection
+
+    package internal(set) var constants: ExpressionConstants
     package let budget: StepBudget
-    /// All documents of a collection of the same database.
-    let read: (String) throws(CommandError) -> [BSONDocument]
     /// Random numbers for `$sample`, split off from the cluster's generator.
     package let chance: Generator
-    /// Makes the observer of a stage's queries on a collection.
-    package var observeJoin: ((String, JoinQuery.Kind) -> JoinQuery.Observer)?
+    /// Opens a collection of the same database for one stage. Without it, all collections are empty.
+    let join: Join?
 
-    package init(
-        constants: ExpressionConstants, budget: StepBudget,
-        read: @escaping (String) throws(CommandError) -> [BSONDocument], chance: Generator
-    ) {
+    package init(constants: ExpressionConstants, budget: StepBudget, chance: Generator, join: Join? = nil) {
         self.constants = constants
         self.budget = budget
-        self.read = read
         self.chance = chance
+        self.join = join
     }
 }

@@ -61,6 +61,10 @@ extension MatchPredicate {
         case .lessOrEqual(let value): keyed = .lessOrEqual(collation.key(value))
         case .greater(let value): keyed = .greater(collation.key(value))
         case .greaterOrEqual(let value): keyed = .greaterOrEqual(collation.key(value))
+        case .keys(let range):
+            keyed = .keys(
+                ValueInterval(
+                    collation.key(range.low), range.includesLow, collation.key(range.high), range.includesHigh))
         case .isIn(let values, let patterns):
             keyed = .isIn(SortedValues(collation.keys(values), .simple).values, patterns)
         default: return self
@@ -74,6 +78,7 @@ extension MatchPredicate {
             .greaterOrEqual(let value):
             Collation.affects(value)
         case .isIn(let values, _): values.contains(where: Collation.affects)
+        case .keys(let interval): Collation.affects(interval.low) || Collation.affects(interval.high)
         default: false
         }
     }

@@ -125,6 +125,9 @@ extension FieldBounds {
         switch predicate {
         case .equal(let value): return points([value], hashed: hashed)
         case .isIn(let values, let patterns): return isIn(values, patterns, hashed: hashed)
+        case .keys where hasArrays: return nil
+        case .keys(let interval) where hashed: return interval.isPoint ? points([interval.low], hashed: true) : nil
+        case .keys(let interval): return FieldBounds(interval.isEmpty ? [] : [interval], isExact: true)
         case _ where hashed: return nil
         case .pattern(let pattern): return bounds(of: pattern)
         // Nothing is less or greater than null.

@@ -67,6 +67,7 @@ extension MatchPredicate {
             .greaterOrEqual(let value):
             value != .null
         case .isIn(let values, _): !values.contains(.null)
+        case .keys(let interval): !interval.contains(.null)
         case .collated(let comparison): comparison.given.needsValue(isNested: isNested)
         case .not(let inner):
             // {a: []} matches {"a.b": {$ne: null}} and has no a.b.
@@ -97,6 +98,7 @@ extension MatchPredicate {
         case .equal(let value): value != .null
         case .isIn(let values, _): !values.contains(.null)
         case .lessOrEqual(let value), .greaterOrEqual(let value): value != .null
+        case .keys(let interval): !interval.contains(.null)
         case .collated(let comparison): comparison.given.isSparseSafe
         case .not: false
         default: true

@@ -76,6 +76,7 @@ extension MatchPredicate {
             return MatchComparison.contains(values, value)
                 || patterns.contains { MatchComparison.fits($0, value) }
         case .collated(let comparison): return comparison.holds(value)
+        case .keys: return true
         case .exists: return value != nil
         case .type(let types): return value.map(types.contains) ?? false
         case .modulo(let divisor, let remainder):

@@ -34,6 +34,8 @@ package enum MatchPredicate: Sendable {
     case not([MatchPredicate])
     /// A comparison with strings under a collation other than simple.
     indirect case collated(CollatedComparison)
+    /// The keys that a comparison in `$expr` allows. It only gives bounds, and leaves the test to the expression.
+    indirect case keys(ValueInterval)
 
     /// Whether the predicate also applies to the elements of an array at the path's end.
     var leaf: LeafArrays {

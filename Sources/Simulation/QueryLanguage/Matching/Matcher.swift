@@ -57,7 +57,7 @@ package struct Matcher: Sendable {
     /// The array position for the positional operator `$`; nil if no array decided the match.
     package func matchedPosition(in document: BSONDocument) throws(CommandError) -> Int? {
         var position: Int?
-        return try root.matches(document, constants: constants, position: &position) ? position : nil
+        return try root.inServerOrder.matches(document, constants: constants, position: &position) ? position : nil
     }
 }
 

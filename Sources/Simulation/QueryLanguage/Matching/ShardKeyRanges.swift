@@ -38,38 +38,10 @@ extension Matcher {
         switch node {
         case .all(let nodes): Self.intersection(nodes.map { intervals(of: key, in: $0) })
         case .any(let nodes): Self.union(nodes.filter { !$0.isAlwaysFalse }.map { intervals(of: key, in: $0) })
-        case .expression(let expression): intervals(of: key, in: expression)
+        case .expression(let expression): expression.keyCondition(constants).flatMap { intervals(of: key, in: $0) }
         case .field(let path, .not(let inner)) where key.isHashed && path == FieldPath(parts: key.path):
             if inner.count == 1, case .exists = inner[0] { [key.point(.null)] } else { nil }
         default: Self.intersection(FieldBounds.conditions(on: key, in: node).map(\.intervals))
-        }
-    }
-
-    private func intervals(of key: IndexedField, in expression: Expression) -> [ValueInterval]? {
-        switch expression {
-        case .metered(let inner, _): return intervals(of: key, in: inner)
-        case .and(let operands): return Self.intersection(operands.map { intervals(of: key, in: $0) })
-        case .or(let operands): return Self.union(operands.map { intervals(of: key, in: $0) })
-        case .call(let function, let operands) where operands.count == 2:
-            for (field, other) in [(0, 1), (1, 0)] {
-                guard case .field(let path) = operands[field], path == FieldPath(parts: key.path), !path.hasPosition,
-                    let value = comparableValue(of: operands[other])
-                else { continue }
-                return key.interval(function.name, value, isFieldFirst: field == 0).map { $0.isEmpty ? [] : [$0] }
-            }
-            return nil
-        default: return nil
-        }
-    }
-
-    /// The value of an operand that is the same for all documents, if a shard key can be compared with it.
-    private func comparableValue(of operand: Expression) -> BSONValue? {
-        guard !operand.readsDocument, !operand.isRandom, let value = try? operand.evaluate([:], constants) else {
-            return nil
-        }
-        switch value {
-        case .array, .undefined, .regex: return nil
-        default: return value
         }
     }
 
@@ -99,18 +71,5 @@ extension MatchNode {
 extension IndexedField {
     fileprivate func point(_ value: BSONValue) -> ValueInterval {
         .point(isHashed ? .int64(HashedKey.hash(value)) : value)
-    }
-
-    /// The keys that satisfy a comparison in `$expr`, which compares across types.
-    fileprivate func interval(_ comparison: String, _ value: BSONValue, isFieldFirst: Bool) -> ValueInterval? {
-        if comparison == "$eq" { return point(value) }
-        guard !isHashed, ["$lt", "$lte", "$gt", "$gte"].contains(comparison) else { return nil }
-        let isIncluded = comparison.hasSuffix("e")
-        guard comparison.hasPrefix("$lt") == isFieldFirst else {
-            return ValueInterval(value, isIncluded, .maxKey, true)
-        }
-        // A missing field is less than null, but its key is null.
-        return BSONValue.compare(value, .null) > 0
-            ? ValueInterval(.minKey, true, value, isIncluded) : ValueInterval(.minKey, true, .null, true)
     }
 }

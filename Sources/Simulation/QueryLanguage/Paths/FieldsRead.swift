@@ -2,19 +2,43 @@ import BSON
 
 extension Expression {
     /// The top-level fields that determine the value; nil if it is random or can depend on any field.
-    package var fieldsRead: Set<String>? {
+    package var fieldsRead: Set<String>? { isRandom ? nil : pathsRead.map { Set($0.map { $0.parts[0] }) } }
+
+    /// The paths that it reads; nil if it can read any.
+    var pathsRead: [FieldPath]? {
         switch self {
-        case .field(let path): return Set(path.parts.prefix(1))
-        case .variable: return readsDocument || isRandom ? nil : []
-        default:
-            var fields: Set<String> = []
-            for part in parts {
-                guard let inner = part.fieldsRead else { return nil }
-                fields.formUnion(inner)
-            }
-            return fields
+        case .field(let path): [path]
+        case .variable: readsDocument ? nil : []
+        default: allPaths(parts.map(\.pathsRead))
         }
     }
+}
+
+extension MatchNode {
+    /// The paths that it reads; nil if it can read any.
+    var pathsRead: [FieldPath]? {
+        switch self {
+        case .all(let nodes), .any(let nodes), .none(let nodes): allPaths(nodes.map(\.pathsRead))
+        case .always, .never: []
+        case .field(let path, _): [path]
+        case .expression(let expression): expression.pathsRead
+        case .schema: nil
+        }
+    }
+
+    /// The operands of its `$expr` conditions.
+    var expressions: [Expression] {
+        switch self {
+        case .all(let nodes), .any(let nodes), .none(let nodes): nodes.flatMap(\.expressions)
+        case .expression(let expression): [expression]
+        case .always, .never, .field, .schema: []
+        }
+    }
+}
+
+/// Nil if one of the lists is.
+func allPaths(_ lists: [[FieldPath]?]) -> [FieldPath]? {
+    lists.contains { $0 == nil } ? nil : lists.flatMap { $0 ?? [] }
 }
 
 extension GroupStage {

@@ -4,7 +4,7 @@ import SimKernel
 /// Selects fields of a document, and computes others.
 package struct Projection: Sendable {
     private let tree: ProjectionTree
-    private let isInclusion: Bool
+    let isInclusion: Bool
     private let includesID: Bool
     private let positional: FieldPath?
     private let elementMatches: [(name: String, node: MatchNode)]
@@ -57,13 +57,39 @@ package struct Projection: Sendable {
         return result
     }
 
-    /// Whether a top-level field passes through unchanged.
-    func preserves(_ field: String) -> Bool {
-        switch tree[field] {
-        case nil: field == "_id" ? includesID : !isInclusion
-        case .include?: true
-        default: false
+    /// Whether a path has the same value before and after the projection.
+    func preserves(_ path: FieldPath) -> Bool {
+        if path.parts[0] == "_id", tree["_id"] == nil { return includesID }
+        var level = tree
+        for part in path.parts {
+            switch level[part] {
+            case nil: return !isInclusion
+            case .include?: return true
+            case .nested(let inner)? where !inner.hasComputed && !path.hasPosition: level = inner
+            default: return false
+            }
         }
+        return false
+    }
+
+    /// The expression of a top-level field that is computed.
+    func expression(of field: String) -> Expression? {
+        if case .computed(let expression)? = tree[field] { expression } else { nil }
+    }
+
+    /// The paths that determine the result; nil for an exclusion, and if any field may.
+    var pathsRead: [FieldPath]? {
+        guard isInclusion else { return nil }
+        var paths = includesID && tree["_id"] == nil ? [FieldPath("_id")] : []
+        for (name, node) in tree.fields {
+            switch node {
+            case .computed: continue
+            case .nested(let inner):
+                paths += (inner.inclusions?.map { name + "." + $0 } ?? [name]).map { FieldPath($0) }
+            default: paths.append(FieldPath(name))
+            }
+        }
+        return Expression.array(expressions).pathsRead.map { paths + $0 }
     }
 
     /// The expressions of computed fields.

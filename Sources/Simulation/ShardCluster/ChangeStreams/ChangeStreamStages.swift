@@ -46,7 +46,7 @@ struct ChangeStreamStages: Sendable {
         if !pipeline.stages.isEmpty {
             // None of the permitted stages reads collections or samples.
             let environment = PipelineEnvironment(
-                constants: constants, budget: StepBudget(), read: { _ in [] }, chance: Generator(seed: 0))
+                constants: constants, budget: StepBudget(), chance: Generator(seed: 0))
             guard let changed = try pipeline.results(of: [event], environment).first else { return [] }
             guard changed.agrees(with: event, on: "_id") else { throw Self.changedID(changed["_id"], token) }
             result = changed

@@ -1,5 +1,4 @@
 package import BSON
-import QueryLanguage
 import SimKernel
 
 /// The shards that some commands ask, and the documents that they examine and write.
@@ -23,7 +22,7 @@ package final class AccessLog: @unchecked Sendable {
 
     package private(set) var shards: Set<ShardID> = []
     /// The size of each document.
-    package private(set) var read: [Place: Int] = [:]
+    package fileprivate(set) var read: [Place: Int] = [:]
     package private(set) var written: [Place: Int] = [:]
 
     package init() {}
@@ -31,20 +30,10 @@ package final class AccessLog: @unchecked Sendable {
     /// If so, the log is incomplete.
     package var isFull: Bool { max(read.count, written.count) > Self.maxDocuments }
 
-    /// Notes the documents that a search has examined, by following its plan again for as many.
-    func note(_ query: FindQuery, of name: Namespace, in part: ReadSource.Part, examined: ReadStatistics) {
-        shards.insert(part.shard)
-        var left = examined.documentsExamined
-        guard left > 0, !isFull,
-            let plan = try? part.access(query.matcher, sort: query.sort, hint: query.hint, limits: query.limits)
-        else { return }
-        var statistics = ReadStatistics()
-        try? plan.visit(part.stored, &statistics) { (_, document) throws(CommandError) in
-            read[Place(of: document, in: name, on: part.shard)] = document.bytes.count
-            left -= 1
-            return left > 0 && !isFull
-        }
-        WorkMeter.spend(statistics.documentsExamined)
+    /// Notes that a shard is searched.
+    func search(of name: Namespace, on shard: ShardID) -> Search {
+        shards.insert(shard)
+        return Search(log: self, name: name, shard: shard)
     }
 
     /// Notes the writes since an earlier value of `Cluster.oplogEnds`.
@@ -60,18 +49,17 @@ package final class AccessLog: @unchecked Sendable {
     }
 }
 
-extension Cluster {
-    /// Runs the queries of a join as a server would, so that the access log has them. Nil if there is no log.
-    func accessObserver(of collection: String, _ request: CommandRequest) -> JoinQuery.Observer? {
-        guard accessLog != nil else { return nil }
-        var copy = self
-        let view = resolved(Namespace(request.database, collection))
-        return { query in
-            // The stage itself reports the errors of its query.
-            guard let join = try? query(),
-                let pipeline = try? copy.pipeline(view.stages + [["$match": .document(join.filter)]], join.constants)
-            else { return }
-            _ = try? copy.results(of: join.limiting(pipeline), on: view.source, nil, join.constants, request)
+extension AccessLog {
+    /// Receives the documents that one search fetches.
+    struct Search: Sendable {
+        fileprivate let log: AccessLog
+        fileprivate let name: Namespace
+        fileprivate let shard: ShardID
+
+        var isFull: Bool { log.isFull }
+
+        func note(_ document: BSONDocument) {
+            if !isFull { log.read[Place(of: document, in: name, on: shard)] = document.bytes.count }
         }
     }
 }

@@ -33,11 +33,6 @@ extension Cluster {
         defer { cursor.history = history }
         running.work.originatingCommand = history.command
         guard mayRecord(request, cost: cost) else { return }
-        if let accessLog, case .query(let query, let source) = cursor.origin, let name = request.loggedNamespace {
-            for (part, read) in zip(source.parts, history.read) {
-                accessLog.note(query, of: name, in: part, examined: read)
-            }
-        }
         for (place, work) in history.work.enumerated() {
             let examined = place < batch.count ? batch[place] : ReadStatistics()
             running.work.add(ShardWork(shard: work.shard, figures: work.figures, plan: work.plan, examined: examined))

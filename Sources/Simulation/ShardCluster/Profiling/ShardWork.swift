@@ -59,7 +59,7 @@ extension Cluster {
     private static let maxRepeatedWork: Int = 50_000
 
     func mayRecord(_ request: CommandRequest, cost: Micros) -> Bool {
-        mayRecord(duration: cost + request.delay) || accessLog != nil
+        mayRecord(duration: cost + request.delay)
     }
 
     /// Notes the plan and the figures of a search on each shard, if it is slow enough to be recorded.
@@ -86,13 +86,10 @@ extension Cluster {
         let key = request.isOnRouter && write == nil ? filteredKey(of: name, for: query.matcher) : nil
         for (part, own) in zip(source.parts, counted) {
             let planner = TrialPlanner(
-                query: query, write: write, command: request.document, part: part, source: source, filteredKey: key)
-            guard let plan = planner.loggedPlan() else {
-                accessLog?.note(query, of: name, in: part, examined: own)
-                continue
-            }
+                query: query.sent(to: source), write: write, command: request.document, part: part, source: source,
+                filteredKey: key)
+            guard let plan = planner.loggedPlan() else { continue }
             let exact = isRepeated ? planner.statistics(of: plan, batchSize, workLimit: 5_000 + 10 * total) : nil
-            accessLog?.note(query, of: name, in: part, examined: exact ?? own)
             let figures: BSONDocument = ["queryHash": .string(PlanCacheHash.shape(of: query))]
             let share = Double(DocumentCosts.read([own])) / Double(slowest)
             running.work.add(

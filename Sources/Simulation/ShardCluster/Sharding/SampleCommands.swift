@@ -18,9 +18,10 @@ extension Cluster {
 
     mutating func sample(join: () throws(CommandError) -> JoinQuery, on name: Namespace, _ request: CommandRequest) {
         guard admitSample(of: name, request), let join = try? join() else { return }
+        let constants = join.environment.constants
         let query: BSONDocument = [
-            "filter": .document(join.filter), "collation": .document(join.constants.collation.option),
-            "let": .document(BSONDocument(join.constants.variables.map { ($0.key, ["$literal": $0.value]) })),
+            "filter": .document(join.pipeline.leadingFilter), "collation": .document(constants.collation.option),
+            "let": .document(BSONDocument(constants.variables.map { ($0.key, ["$literal": $0.value]) })),
         ]
         addRead("aggregate", query, stages: nil, on: name)
     }

@@ -73,7 +73,10 @@ import Testing
             ([["$match": ["a": 1, "f.g": 1]], count], "FETCH IXSCAN 10 10"),
             ([["$match": ["b": 1]], count], "COLLSCAN 0 50"),
             ([["$match": [:]], count], "COLLSCAN 0 50"),
-            ([["$match": ["a": 1]], ["$group": ["_id": .null, "n": ["$sum": "$b"]]]], "FETCH IXSCAN 10 10"),
+            (
+                [["$match": ["a": 1]], ["$group": ["_id": .null, "n": ["$sum": "$b"]]]],
+                "PROJECTION_COVERED IXSCAN 10 0"
+            ),
         ]
         for (stages, expected) in cases { #expect(plan(stages) == expected, "\(stages)") }
         let scan = explain([["$match": ["a": 1]], count]).stages.first
@@ -106,7 +109,7 @@ import Testing
             ([["$group": ["_id": "$a", "x": ["$first": "$b"], "y": ["$last": "$b"]]]], "COLLSCAN 0 50"),
             ([["$group": ["_id": "$m"]]], "COLLSCAN 0 50"),
             ([["$match": ["f.g": 1]], ["$group": ["_id": "$a"]]], "FETCH IXSCAN 17 17"),
-            ([sort, ["$limit": 3], ["$group": ["_id": "$a"]]], "LIMIT FETCH IXSCAN 3 3"),
+            ([sort, ["$limit": 3], ["$group": ["_id": "$a"]]], "LIMIT PROJECTION_COVERED IXSCAN 3 0"),
         ]
         for (stages, expected) in cases {
             #expect(plan(stages) == expected, "\(stages)")

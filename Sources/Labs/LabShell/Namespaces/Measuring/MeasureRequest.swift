@@ -76,11 +76,7 @@ extension Machine {
             if let setup = options.setup { _ = try machine.call(setup, [], at: call.span) }
             machine.requestMeter = meter
             defer { machine.requestMeter = nil }
-            var value = try machine.call(call[0], [], at: call.span)
-            // A cursor may not have sent its query yet, and is gone with the copy.
-            if case .object(let reference) = value, case .cursor = machine.state.heap[reference] {
-                value = try machine.array(machine.remainingDocuments(of: reference, at: call.span))
-            }
+            let value = try machine.readingCursors(in: machine.call(call[0], [], at: call.span), at: call.span)
             cluster = try machine.simulation(for: "measureRequest", at: call.span).cluster
             return value
         }
@@ -92,6 +88,10 @@ extension Machine {
         let excess = meter.excess(over: budget)
         var problem = excess.map { "\(options.title) \($0.phrase)." }
         var failed = excess?.measure.rawValue
+        if meter.commands == 0, budget[.commands] != 0, !budget.isEmpty || options.expected != nil {
+            problem = "\(options.title) sends no command, so it does not use the database."
+            failed = MeasuredRequest.Measure.commands.rawValue
+        }
         if let expected = options.expected, let difference = try difference(result, expected, at: call.span) {
             problem = "\(options.title) returns a wrong result: \(difference).".abridged(maxBytes: RaceRun.maxTextBytes)
             failed = "returns"

@@ -6,7 +6,7 @@ package struct Accumulator: Sendable {
     package let kind: AccumulatorKind
     package let input: Expression
     /// How many values `$topN` and similar accumulators keep. It may depend on the group's key.
-    private let count: Expression?
+    let count: Expression?
 
     /// Parses `name: {$op: operand}`.
     init(name: String, _ specification: BSONValue, variables: [String]) throws(CommandError) {

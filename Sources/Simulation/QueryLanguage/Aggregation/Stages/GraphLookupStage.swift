@@ -10,6 +10,7 @@ package struct GraphLookupStage: Sendable {
     let maxDepth: Int64?
     let depthField: FieldPath?
     let restriction: Matcher?
+    fileprivate let variables: [String]
 
     init(_ operand: BSONValue, variables: [String], constants: ExpressionConstants) throws(CommandError) {
         guard let document = operand.document else {
@@ -56,6 +57,7 @@ package struct GraphLookupStage: Sendable {
         self.maxDepth = maxDepth
         depthField = texts["depthField"].map { FieldPath($0) }
         self.restriction = restriction
+        self.variables = variables
     }
 
     private static func depth(_ value: BSONValue) throws(CommandError) -> Int64 {
@@ -72,14 +74,17 @@ package struct GraphLookupStage: Sendable {
     }
 }
 
-/// Runs `$graphLookup`: breadth first, each document once. Reads the foreign collection only once.
+/// Runs `$graphLookup`: breadth first, each document once, with a query for each depth.
 final class GraphLookupRun: StageRun {
     private let stage: GraphLookupStage
     private let environment: PipelineEnvironment
-    private var foreign: [BSONDocument]?
+    private let collection: (any JoinedCollection)?
+    /// The foreign documents that have been read, and their ids.
+    private var all: [BSONDocument] = []
+    private var ids: Set<KeyString> = []
+    private var hasReadAll = false
     /// The foreign documents by their values of `connectToField`.
     private var places: [KeyString: [Int]] = [:]
-    private let observer: JoinQuery.Observer?
     /// The values whose matches the server would have cached.
     private var cached: Set<KeyString> = []
 
@@ -89,7 +94,7 @@ final class GraphLookupRun: StageRun {
     init(_ stage: GraphLookupStage, _ environment: PipelineEnvironment) {
         self.stage = stage
         self.environment = environment
-        observer = environment.observeJoin?(stage.from, .graph)
+        collection = environment.join?(stage.from, .graph)
     }
 
     func push(_ document: BSONDocument, to next: StageOutput) throws(CommandError) -> Bool {
@@ -98,7 +103,6 @@ final class GraphLookupRun: StageRun {
     }
 
     private func search(from document: BSONDocument) throws(CommandError) -> [BSONValue] {
-        let all = try loaded()
         var frontier: [BSONValue] = []
         switch try stage.start.evaluate(ExpressionScope(document, environment.constants)) {
         case .array(let values)?: frontier = values
@@ -111,19 +115,14 @@ final class GraphLookupRun: StageRun {
         var depth: Int64 = 0
         while !frontier.isEmpty, depth <= stage.maxDepth ?? .max {
             var reached: [Int] = []
-            var searched: [BSONValue] = []
-            for value in frontier {
-                let key = KeyString(environment.constants.collation.key(value))
+            let keys = frontier.map { KeyString(environment.constants.collation.key($0)) }
+            try read(zip(frontier, keys).filter { !cached.contains($0.1) }.map(\.0))
+            for key in keys {
                 let matches = places[key] ?? []
-                if matches.isEmpty || cached.insert(key).inserted { searched.append(value) }
+                if !matches.isEmpty { cached.insert(key) }
                 try environment.budget.take(1 + matches.count / 32)
                 for place in matches where visited.insert(place).inserted {
                     reached.append(place)
-                }
-            }
-            if let observer, !searched.isEmpty {
-                observer {
-                    JoinQuery([[stage.connectTo.text: ["$in": .array(searched)]]], pipeline: nil, environment.constants)
                 }
             }
             environment.budget.spend(copying: reached.map { all[$0] })
@@ -153,18 +152,32 @@ final class GraphLookupRun: StageRun {
         return try DocumentStage.set(field, to: .int64(depth), in: document)
     }
 
-    /// Reads the foreign collection and indexes it by `connectToField`.
-    private func loaded() throws(CommandError) -> [BSONDocument] {
-        if let foreign { return foreign }
-        var documents: [BSONDocument] = []
-        for document in try environment.read(stage.from) {
-            if let restriction = stage.restriction {
-                guard try restriction.matches(document, environment.constants) else { continue }
-            }
-            try places.add(documents.count, at: stage.connectTo, of: document, environment)
-            documents.append(document)
+    /// Reads the documents that have one of these values.
+    private func read(_ values: [BSONValue]) throws(CommandError) {
+        guard let collection, !values.isEmpty else { return }
+        func query() throws(CommandError) -> JoinQuery {
+            var restricted = try Pipeline([], variables: stage.variables)
+            restricted.stages = stage.restriction.map { [.match($0)] } ?? []
+            return try JoinQuery(
+                filter: stage.connectTo.filter(equalToAnyOf: values), pipeline: restricted, environment)
         }
-        foreign = documents
-        return documents
+        guard hasReadAll || collection.isWorthReading else {
+            return try keep(
+                environment.budget.releasing { () throws(CommandError) in try collection.results(of: query()) })
+        }
+        collection.countSaved(query)
+        if !hasReadAll { try keep(collection.allDocuments(environment.budget)) }
+        hasReadAll = true
+    }
+
+    private func keep(_ documents: [BSONDocument]) throws(CommandError) {
+        for document in documents {
+            guard try stage.restriction?.matches(document, environment.constants) ?? true,
+                ids.insert(KeyString(document["_id"] ?? .document(document))).inserted
+            else { continue }
+            try environment.budget.hold(document)
+            try places.add(all.count, at: stage.connectTo, of: document, environment)
+            all.append(document)
+        }
     }
 }

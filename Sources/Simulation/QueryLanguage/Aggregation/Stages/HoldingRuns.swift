@@ -105,10 +105,10 @@ final class UnionRun: StageRun {
 
     func finish(to next: StageOutput) throws(CommandError) -> Bool {
         let found = try environment.budget.releasing { () throws(CommandError) in
-            try pipeline.results(of: try collection.map(environment.read) ?? [], environment)
-        }
-        if let collection, let observer = environment.observeJoin?(collection, .ordinary) {
-            observer { JoinQuery([], pipeline: pipeline, environment.constants) }
+            guard let collection, let joined = environment.join?(collection, .ordinary) else {
+                return try pipeline.results(of: [], environment)
+            }
+            return try joined.results(of: JoinQuery(pipeline: pipeline, environment))
         }
         var memory = CollectedMemory(environment.budget)
         defer { memory.release() }

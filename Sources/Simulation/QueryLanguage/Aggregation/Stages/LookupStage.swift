@@ -77,65 +77,50 @@ package struct LookupStage: Sendable {
         }
     }
 
-    fileprivate typealias Comparison = (field: FieldPath, name: String, value: Expression)
-
-    /// The comparisons like `{ $expr: { $eq: ["$field", "$$variable"] } }` in the filter that the pipeline begins with.
-    fileprivate var comparisons: [Comparison] {
-        guard case .match(let matcher)? = pipeline?.stages.first else { return [] }
-        let nodes = if case .all(let nodes) = matcher.root { nodes } else { [matcher.root] }
-        let tests = nodes.flatMap { node -> [Expression] in
-            guard case .expression(let expression) = node else { return [] }
-            return if case .and(let parts) = expression { parts } else { [expression] }
-        }
-        let mirrors = ["$eq": "$eq", "$lt": "$gt", "$lte": "$gte", "$gt": "$lt", "$gte": "$lte"]
-        var found: [Comparison] = []
-        for case .call(let function, let operands) in tests {
-            guard let mirror = mirrors[function.name] else { continue }
-            for (left, name, right) in [(operands[0], function.name, operands[1]), (operands[1], mirror, operands[0])] {
-                guard case .field(let field) = left, case .variable = right, !right.readsDocument else { continue }
-                found.append((field, name, right))
+    /// A comparison like `{ $expr: { $eq: ["$field", "$$variable"] } }` in the filters that the pipeline begins with.
+    fileprivate var comparison: FieldComparison? {
+        guard let pipeline else { return nil }
+        for case .match(let matcher) in pipeline.stages.prefix(pipeline.leadingFilterCount) {
+            for case .expression(let expression) in matcher.root.conjuncts {
+                let tests = if case .and(let parts) = expression { parts } else { [expression] }
+                if let found = tests.compactMap(FieldComparison.init).first(where: { $0.name == "$eq" }) {
+                    return found
+                }
             }
         }
-        return found
+        return nil
     }
 
-    /// Whether the query depends on the outer document. Otherwise the server runs it once, and caches its results.
-    fileprivate var isCorrelated: Bool {
-        equality != nil || !variables.isEmpty && (try? Matcher(pipeline?.leadingFilter ?? [:])) == nil
-    }
-
-    fileprivate func query(for document: BSONDocument, _ constants: ExpressionConstants) throws(CommandError)
-        -> JoinQuery
-    {
-        var conditions: [BSONValue] = []
-        if let (local, foreign) = equality {
-            let values = local.joinValues(in: .document(document))
-            conditions.append([foreign.text: ["$in": .array(values.isEmpty ? [.null] : values)]])
+    /// The number of leading stages whose results are the same for all documents, so that the server runs them only
+    /// once. Nil if each document needs a query.
+    fileprivate var cachedStageCount: Int? {
+        guard equality == nil, let pipeline else { return nil }
+        let names = variables.map(\.name)
+        guard let count = pipeline.stages.firstIndex(where: { $0.varies(with: names) }) else {
+            return pipeline.stages.count
         }
-        for (field, name, value) in comparisons {
-            if let value = try value.evaluate([:], constants) { conditions.append([field.text: [name: value]]) }
-        }
-        return JoinQuery(conditions, pipeline: pipeline, constants)
+        return count == 0 || count < pipeline.leadingFilterCount ? nil : count
     }
 }
 
-/// Runs `$lookup`. Reads the foreign collection only once.
+/// Runs `$lookup`, with a query for each document.
 final class LookupRun: StageRun {
     private let stage: LookupStage
     private let environment: PipelineEnvironment
-    /// Only documents with this value can match, so that the run needs to examine no others.
-    private let comparison: LookupStage.Comparison?
-    private let isCorrelated: Bool
-    private var observer: JoinQuery.Observer?
+    private let collection: (any JoinedCollection)?
+    /// Only documents with this value can match.
+    private let comparison: FieldComparison?
+    private let cachedStageCount: Int?
+    /// All documents of the collection, or the results of the cached stages, once they have been read.
     private var foreign: [BSONDocument]?
     private var places: [KeyString: [Int]] = [:]
 
     init(_ stage: LookupStage, _ environment: PipelineEnvironment) {
         self.stage = stage
-        comparison = stage.equality == nil ? stage.comparisons.first { $0.name == "$eq" } : nil
-        isCorrelated = stage.isCorrelated
-        if let from = stage.from { observer = environment.observeJoin?(from, stage.kind) }
         self.environment = environment
+        collection = stage.from.flatMap { environment.join?($0, stage.kind) }
+        cachedStageCount = stage.cachedStageCount
+        comparison = stage.equality == nil ? stage.comparison : nil
     }
 
     func push(_ document: BSONDocument, to next: StageOutput) throws(CommandError) -> Bool {
@@ -146,39 +131,62 @@ final class LookupRun: StageRun {
                 try inner.constants.set(variable.name, to: try variable.value.evaluate(scope))
             }
         }
-        var pipeline = stage.pipeline
-        if stage.from == nil, var first = pipeline {
-            // The documents can depend on the variables, so they are computed for each document.
-            first.stages = [first.stages[0]]
-            pipeline = pipeline?.droppingFirst()
-            places = [:]
-            let documents = try first.results(of: [], inner)
-            try environment.budget.releasing { () throws(CommandError) in try index(documents) }
-        }
-        var found = try candidates(for: document, inner.constants)
-        observer? { () throws(CommandError) in try stage.query(for: document, inner.constants) }
-        if !isCorrelated { observer = nil }
-        if let pipeline {
+        try readIfDue(inner)
+        let found = try environment.budget.releasing { () throws(CommandError) in
             try environment.budget.hold(inner.constants.variables)
-            found = try pipeline.results(of: found, inner)
-            environment.budget.release(StepBudget.entryBytes + inner.constants.variables.bytes.count)
+            return try results(for: document, inner)
         }
         environment.budget.spend(found.count / 8)
         return try next(try DocumentStage.set(stage.name, to: .array(found.map(BSONValue.document)), in: document))
     }
 
+    /// Reads the documents that take the place of further queries.
+    private func readIfDue(_ inner: PipelineEnvironment) throws(CommandError) {
+        guard foreign == nil, let collection else { return }
+        if let cachedStageCount {
+            foreign = try collection.results(of: JoinQuery(pipeline: stage.pipeline?.prefix(cachedStageCount), inner))
+        } else if stage.equality != nil || comparison != nil, collection.isWorthReading {
+            try index(try collection.allDocuments(environment.budget))
+        }
+    }
+
+    private func results(for document: BSONDocument, _ inner: PipelineEnvironment) throws(CommandError)
+        -> [BSONDocument]
+    {
+        guard let collection else {
+            guard stage.from == nil, let pipeline = stage.pipeline else { return [] }
+            // The results of `$documents` can depend on the variables, so they are computed for each document.
+            places = [:]
+            try index(try pipeline.prefix(1).results(of: [], inner))
+            return try pipeline.droppingFirst().results(of: candidates(for: document, inner.constants), inner)
+        }
+        guard let foreign else { return try collection.results(of: query(for: document, inner)) }
+        if let cachedStageCount, let rest = stage.pipeline?.droppingFirst(cachedStageCount) {
+            return try rest.results(of: foreign, inner)
+        }
+        collection.countSaved { () throws(CommandError) in try query(for: document, inner) }
+        let found = try candidates(for: document, inner.constants)
+        return try stage.pipeline?.results(of: found, inner) ?? found
+    }
+
+    private func query(for document: BSONDocument, _ inner: PipelineEnvironment) throws(CommandError) -> JoinQuery {
+        let filter = stage.equality.map { $0.foreign.filter(equalToAnyOf: $0.local.joinValues(of: document)) }
+        return try JoinQuery(filter: filter, pipeline: stage.pipeline, inner)
+    }
+
     private func candidates(
         for document: BSONDocument, _ constants: ExpressionConstants
     ) throws(CommandError) -> [BSONDocument] {
-        let all = try loaded()
+        let all = foreign ?? []
         if let comparison {
-            let value = try comparison.value.evaluate([:], constants)
-            return (places[key(value)] ?? []).map { all[$0] }
+            // If the operand fails, the pipeline reports that, unless another condition guards it.
+            do { return (places[key(try comparison.operand.evaluate([:], constants))] ?? []).map { all[$0] } } catch {
+                return all
+            }
         }
         guard let (local, _) = stage.equality else { return all }
         var matched: Set<Int> = []
-        let values = local.joinValues(in: .document(document))
-        for value in values.isEmpty ? [.null] : values {
+        for value in local.joinValues(of: document) {
             environment.budget.spend(1)
             let found = places[KeyString(constants.collation.key(value))] ?? []
             if !matched.isEmpty { try WorkMeter.charge(found.count / 32) }
@@ -191,11 +199,6 @@ final class LookupRun: StageRun {
     /// The index key of a value. Missing, undefined and null share a key; the pipeline's filter tells them apart later.
     private func key(_ value: BSONValue?) -> KeyString {
         KeyString(environment.constants.collation.key(value.isNullish ? .null : value ?? .null))
-    }
-
-    private func loaded() throws(CommandError) -> [BSONDocument] {
-        if foreign == nil, let from = stage.from { try index(try environment.read(from)) }
-        return foreign ?? []
     }
 
     /// Keeps the foreign documents, indexed by the field that is compared if there is one.
@@ -233,8 +236,13 @@ extension [KeyString: [Int]] {
 }
 
 extension FieldPath {
-    /// The values that `$lookup` compares: an array's elements instead of the array, and nothing for a missing field.
-    fileprivate func joinValues(in value: BSONValue?, from index: Int = 0) -> [BSONValue] {
+    /// The values that `$lookup` compares: an array's elements instead of the array, and null if there are none.
+    fileprivate func joinValues(of document: BSONDocument) -> [BSONValue] {
+        let values = joinValues(in: .document(document))
+        return values.isEmpty ? [.null] : values
+    }
+
+    private func joinValues(in value: BSONValue?, from index: Int = 0) -> [BSONValue] {
         guard let value else { return [] }
         guard index < parts.count else { return value.array ?? [value] }
         switch value {

@@ -74,7 +74,7 @@ extension Cluster {
     ) throws(CommandError) -> CommandOutcome {
         let rest = try Pipeline(
             Array(stages.dropFirst()), variables: constants.variables.keys, constants: constants)
-        let environment = self.environment(request.database, constants, StepBudget(), request)
+        let environment = self.environment(constants, request)
         let results = try rest.results(of: begun, environment)
         let cursor = newCursor(over: results, in: namespace)
         return .reply(success(try firstBatch(cursor, batchSize)), latency: CommandCosts.catalogRead)

@@ -83,9 +83,7 @@ extension ReadSource {
                 plan = try RulePlanner.plan(part.stored, matcher, sort: nil, hint: hint)
             }
             var count = 0
-            let examined = try visit(
-                part, plan, matcher, need: .counts(of: []), isCovered: plan.scan != nil && plan.isExact
-            ) {
+            let examined = try visit(part, plan, matcher, need: .counts(of: [])) {
                 (_, document, represented) throws(CommandError) in
                 try budget.take(examining: document)
                 guard try plan.admits(document, matcher), !isOrphan(document, in: part) else { return true }
@@ -101,7 +99,9 @@ extension ReadSource {
 
     /// Counts from an index, without reading documents; nil where that is not possible.
     private func countFromIndex(_ matcher: Matcher, hint: BSONValue?) -> Counted? {
-        guard documents == nil, hint == nil else { return nil }
+        guard documents == nil, hint == nil, takesShortcuts || parts.allSatisfy({ $0.fetching == .nothing }) else {
+            return nil
+        }
         var counted = Counted(shares: [], latency: 0)
         for part in parts {
             guard let count = countFromIndex(matcher, in: part) else { return nil }

@@ -64,7 +64,7 @@ extension ReadSource {
         try ReadSource(parts: scanned, pattern: pattern).requireAffordable(
             query, need: .counts(of: Set(path.parts.prefix(1))), budget)
         for part in parts {
-            guard let scan = DistinctScan(part, query, path) else {
+            guard takesShortcuts || part.fetching == .nothing, let scan = DistinctScan(part, query, path) else {
                 statistics += try ReadSource(parts: [part], pattern: pattern).values(of: path, query, body)
                 continue
             }
@@ -85,37 +85,6 @@ extension ReadSource {
                 return !body(value)
             }
         }
-    }
-
-    /// Passes the matching documents to `body`, in no particular order, until it returns false.
-    @discardableResult
-    func forEach(
-        _ query: FindQuery, need: BulkSelection.Need = .all, _ budget: StepBudget, _ body: BulkScan.Receiver
-    ) throws(CommandError) -> [ReadStatistics] {
-        var statistics: [ReadStatistics] = []
-        if let documents {
-            for document in documents where try query.matcher.matches(document) {
-                guard try body(nil, document, 1) else { break }
-            }
-            return statistics
-        }
-        var continues = true
-        for part in parts where continues {
-            let plan = try part.access(query.matcher, hint: query.hint)
-            var returned = 0
-            var examined = try visit(part, plan, query.matcher, need: need) {
-                (record, document, count) throws(CommandError) in
-                try budget.take(examining: document)
-                if part.hidden != nil, isOrphan(document, in: part) { return true }
-                guard try plan.admits(document, query.matcher) else { return true }
-                returned += count
-                continues = try body(record, document, count)
-                return continues
-            }
-            examined.returned = returned
-            statistics.append(examined)
-        }
-        return statistics
     }
 }
 

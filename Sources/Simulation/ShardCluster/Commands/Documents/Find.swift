@@ -19,7 +19,7 @@ extension Cluster {
         let count = isRandom ? OpenCursor.maxPerRequest : size ?? CrudLimits.firstBatch
         let budget = StepBudget()
         let result: ReadResult
-        if let found = source.lookUp(query, first: count) {
+        if accessLog == nil, let found = source.lookUp(query, first: count) {
             result = found
         } else {
             let isRouted = if case .router = request.node { topology.sharded } else { false }

@@ -7,7 +7,8 @@ extension Cluster {
     ///
     /// Nil for anything else. The general path gives the same reply.
     mutating func findByKey(_ request: CommandRequest) throws(CommandError) -> CommandOutcome? {
-        guard case .router(let router) = request.node, readsNewest(request), let lookup = KeyLookup(request.document)
+        guard case .router(let router) = request.node, accessLog == nil, readsNewest(request),
+            let lookup = KeyLookup(request.document)
         else { return nil }
         let name = try request.namespace()
         guard case .sharded(let table)? = placement(of: name, router: router), table.pattern.fields.count == 1,

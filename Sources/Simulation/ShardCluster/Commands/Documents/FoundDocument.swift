@@ -21,7 +21,7 @@ extension Cluster {
         _ name: Namespace, _ query: FindQuery, in source: ReadSource, _ request: CommandRequest,
         _ batch: inout WriteBatch
     ) throws(CommandError) -> FoundDocument? {
-        if query.sort == nil, query.hint == nil, let id = query.matcher.equalities?["_id"],
+        if accessLog == nil, query.sort == nil, query.hint == nil, let id = query.matcher.equalities?["_id"],
             source.parts.allSatisfy({ $0.stored.bulkCount == 0 })
         {
             for part in source.parts { noteUse(ofIndex: IndexSpec.id.name, of: name, on: part.shard) }
@@ -45,8 +45,8 @@ extension Cluster {
             statistics += result.statistics
             guard let document = result.documents.first else { continue }
             if let sort = one.sort, let current = best, try sort.compare(current.document, document) <= 0 { continue }
-            best = (part.shard, document)
-            if one.sort == nil { break }
+            if best == nil || one.sort != nil { best = (part.shard, document) }
+            if one.sort == nil, source.takesShortcuts { break }
         }
         let cost = DocumentCosts.write(best == nil ? 0 : 1, after: statistics)
         noteSearch(query, of: name, in: source, request, cost: cost, statistics: statistics)
@@ -86,7 +86,7 @@ extension Cluster {
         _ name: Namespace, _ matcher: Matcher, hint: BSONValue?, _ request: CommandRequest, _ batch: inout WriteBatch
     ) throws(CommandError) -> [FoundDocument] {
         let query = try FindQuery(firstOf: matcher, sort: nil, hint: hint)
-        var source = try source(of: name, for: matcher, request)
+        var source = try source(of: name, for: matcher, request, isMultiWrite: true)
         source = try planned(source, of: name, for: query, read: nil)
         let budget = StepBudget()
         recordIndexUse(of: name, source, query)
@@ -114,7 +114,7 @@ extension Cluster {
                 }
             }
             let changed = ReadSource.Part(
-                shard: part.shard, stored: stored, hidden: part.hidden, computesBulk: part.computesBulk)
+                shard: part.shard, stored: stored, hidden: part.hidden, computesBulk: part.computesBulk, log: part.log)
             let foundBefore = found.count
             let examined = try source.visit(changed, plan, matcher, need: .all) {
                 (record, document, _) throws(CommandError) in

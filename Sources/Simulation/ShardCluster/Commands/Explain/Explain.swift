@@ -29,22 +29,28 @@ extension Cluster {
         {
             return try explainDocuments(stages, request, executes: executes)
         }
-        let query = try explainedQuery(request)
+        var query = try explainedQuery(request)
         let name = try request.namespace()
         let source = try source(of: name, for: query.matcher, request)
+        if request.name == "aggregate" { query = query.sent(to: source) }
+        let outcome = executes ? try laterStagesRun(by: request, query.matcher.constants) : nil
         let write = ExplainedWrite(request)
         let isRouted = request.isOnRouter && topology.sharded
         let filteredKey = isRouted && write == nil ? filteredKey(of: name, for: query.matcher) : nil
         let budget = StepBudget()
-        var shards = try source.parts.map { (part) throws(CommandError) in
+        var shards = try source.parts.enumerated().map { (place, part) throws(CommandError) in
             let planner = TrialPlanner(
                 query: query, write: write, command: request.document, part: part, source: source,
                 filteredKey: filteredKey)
             let (winner, rejected) = try planner.plans()
+            var figures = executes ? StageStatistics(winner) : nil
+            if executes, case let taken = outcome?.maxResults(ofPart: place) ?? .max, taken > 0 {
+                figures = try PlanRun(winner, on: part, of: source, budget, maxResults: taken).figures
+            }
             return ShardExplanation(
-                shard: part.shard, stored: part.stored, winner: winner, rejected: rejected,
-                figures: executes ? try PlanRun(winner, on: part, of: source, budget).figures : nil)
+                shard: part.shard, stored: part.stored, winner: winner, rejected: rejected, figures: figures)
         }
+        if let outcome, !shards.isEmpty { shards[0].joined = outcome.joined }
         if shards.isEmpty, source.documents == nil, let shard = try targets(of: query.matcher, in: name, request).first
         {
             var plan = PlanStage.empty
@@ -63,6 +69,19 @@ extension Cluster {
             reply.append(fieldsOf: report.split(of: stages, executes: executes, latency: latency))
         }
         return .reply(success(reply), latency: latency)
+    }
+
+    /// Runs a pipeline on a copy, if the stages after its query change what is examined.
+    private func laterStagesRun(by request: CommandRequest, _ constants: ExpressionConstants) throws(CommandError)
+        -> PipelineQuery.Outcome?
+    {
+        guard request.name == "aggregate" else { return nil }
+        let pipeline = try self.pipeline(request.document["pipeline"]?.array ?? [], constants)
+        let hint = effectiveHint(request.document["hint"])
+        let stopsEarly = try PipelineQuery(pipeline, hint: hint, constants).stopsEarly
+        guard pipeline.hasJoin || stopsEarly else { return nil }
+        var copy = self
+        return try copy.results(of: pipeline, on: request.namespace(), hint, constants, request)
     }
 
     /// The shard key by which a read filters out orphans; nil if the filter fixes the whole key, since it then reaches
@@ -104,8 +123,7 @@ extension Cluster {
             return query
         case .pipeline:
             let pipeline = try self.pipeline(document["pipeline"]?.array ?? [], constants)
-            return pipeline.query(
-                try Matcher(pipeline.leadingFilter, constants: constants), hint: effectiveHint(document["hint"]))
+            return try PipelineQuery(pipeline, hint: effectiveHint(document["hint"]), constants).query
         case .statements:
             return try FindQuery(
                 firstOf: try Matcher(statement?["q"]?.document ?? [:], constants: constants),
@@ -123,7 +141,7 @@ extension Cluster {
         let pipeline = try self.pipeline(stages, constants, hasCollection: false)
         var shown = stages
         if executes, var last = shown.popLast()?.document {
-            let results = try pipeline.results(of: [], environment(request.database, constants, StepBudget(), request))
+            let results = try pipeline.results(of: [], environment(constants, request))
             last.append("nReturned", .int64(Int64(results.count)))
             shown.append(.document(last))
         }

@@ -11,11 +11,14 @@ struct ShardExplanation {
     let winner: PlanStage
     let rejected: [PlanStage]
     let figures: StageStatistics?
+    /// What the joins of a pipeline have examined, on any shard.
+    var joined = ReadStatistics()
 
     var statistics: ReadStatistics {
         guard let figures else { return ReadStatistics() }
         return ReadStatistics(
-            keysExamined: figures.totalKeys, documentsExamined: figures.totalDocuments, returned: figures.returned)
+            keysExamined: figures.totalKeys + joined.keysExamined,
+            documentsExamined: figures.totalDocuments + joined.documentsExamined, returned: figures.returned)
     }
 }
 

@@ -53,6 +53,7 @@ enum PartialFilter {
         case .elementSatisfies: "\(path) $elemMatch (value)"
         case .type: "\(path) type"
         case .bits: "\(path) $bits"
+        case .keys: "$expr"
         case .collated(let comparison): text(of: comparison.given, at: path)
         case .not(let inner): "$not\n    " + (inner.first.map { text(of: $0, at: path) } ?? "")
         }

@@ -18,7 +18,7 @@ extension TrialPlanner {
         }
     }
 
-    private static func projecting(_ fields: [String], of scan: PlanStage) -> PlanStage {
+    static func projecting(_ fields: [String], of scan: PlanStage) -> PlanStage {
         var shown: BSONDocument = fields.contains("_id") ? [:] : ["_id": 0]
         for field in fields where shown[field] == nil { shown.append(field, 1) }
         let isNested = fields.contains { FieldPath($0).parts.count > 1 }

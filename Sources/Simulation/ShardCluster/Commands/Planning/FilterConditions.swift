@@ -18,6 +18,13 @@ extension MatchNode {
         }
     }
 
+    /// The same, and the conditions on keys that follow from those with `$expr`.
+    func conditions(given constants: ExpressionConstants) -> [MatchNode] {
+        var all = conditions
+        for case .expression(let expression) in all { all += expression.keyCondition(constants)?.conditions ?? [] }
+        return all
+    }
+
     static func allOf(_ nodes: [MatchNode]) -> MatchNode { nodes.count == 1 ? nodes[0] : .all(nodes) }
 
     /// Nil unless this is an `$or`.

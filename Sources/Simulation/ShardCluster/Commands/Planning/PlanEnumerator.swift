@@ -20,7 +20,7 @@ struct PlanEnumerator {
     init(_ stored: StoredCollection, _ query: FindQuery) {
         self.stored = stored
         self.query = query
-        conditions = query.matcher.root.conditions
+        conditions = query.matcher.root.conditions(given: query.matcher.constants)
         sort = query.sort.flatMap { $0.isNatural || $0.isEmpty ? nil : $0 }
     }
 
@@ -67,7 +67,7 @@ struct PlanEnumerator {
 
     /// The indexes for a branch of an `$or`. The conditions beside the `$or` narrow their bounds.
     func choices(forBranch branch: MatchNode, beside outer: [MatchNode] = []) throws(CommandError) -> [IndexChoice] {
-        let own = branch.conditions
+        let own = branch.conditions(given: query.matcher.constants)
         try budget.take(own.count + outer.count)
         let matcher = Matcher(root: branch, constants: query.matcher.constants)
         return try choices(for: matcher, own, boundedBy: own + outer.filter { $0.branches == nil }).compactMap {

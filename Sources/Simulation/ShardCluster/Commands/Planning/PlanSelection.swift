@@ -8,26 +8,42 @@ extension Cluster {
     func planned(
         _ source: ReadSource, of name: Namespace, for query: FindQuery, read: CommandRequest?
     ) throws(CommandError) -> ReadSource {
+        let query = query.sent(to: source)
         var planned = source
+        if accessLog != nil { planned.takesShortcuts = false }
         planned.parts = try source.parts.map { (part) throws(CommandError) in
-            let candidates = try PlanEnumerator(part.stored, query).plans()
-            if query.matcher.root.isAlwaysFalse {
-                return part.following(AccessPlan(.union([]), isSorted: true, isExact: true))
-            }
-            if candidates.count == 1, query.answer == .documents || query.isCounting {
-                return part.following(candidates[0])
-            }
-            let planner = TrialPlanner(
-                query: query, write: nil, command: read?.document ?? [:], part: part, source: source,
-                filteredKey: read?.isOnRouter == true ? filteredKey(of: name, for: query.matcher) : nil)
-            var shortcut = read == nil ? nil : try planner.expressPlan()
-            if shortcut == nil { shortcut = try planner.distinctPlan() }
-            if let index = shortcut?.indexNames.first {
-                return part.following(try planner.accessPlan(hint: .string(index)))
-            }
-            return part.following(try planner.ranked(candidates)[0])
+            let (plan, fetching) = try plan(for: query, on: part, of: source, name, read: read)
+            return part.following(plan, fetching: fetching, log: accessLog?.search(of: name, on: part.shard))
         }
         return planned
+    }
+
+    private func plan(
+        for query: FindQuery, on part: ReadSource.Part, of source: ReadSource, _ name: Namespace, read: CommandRequest?
+    ) throws(CommandError) -> (AccessPlan, Fetching) {
+        func key() -> ShardKeyPattern? {
+            guard let read, read.isOnRouter else { return nil }
+            return filteredKey(of: name, for: query.matcher)
+        }
+        func fetching(_ plan: AccessPlan) -> Fetching {
+            Fetching(query, plan, hasOrphans: part.hidden != nil, filteredKey: key())
+        }
+        let candidates = try PlanEnumerator(part.stored, query).plans()
+        if query.matcher.root.isAlwaysFalse { return (AccessPlan(.union([]), isSorted: true, isExact: true), .nothing) }
+        if candidates.count == 1, query.answer == .documents || query.isCounting {
+            // The express plan fetches even a document of which only the `_id` is needed.
+            let own = fetching(candidates[0])
+            if own != .nothing || query.matcher.equalities?["_id"] == nil { return (candidates[0], own) }
+        }
+        let planner = TrialPlanner(
+            query: query, write: nil, command: read?.document ?? [:], part: part, source: source, filteredKey: key())
+        var shortcut = read == nil ? nil : try planner.expressPlan()
+        if shortcut == nil { shortcut = try planner.distinctPlan() }
+        if let shortcut, let index = shortcut.indexNames.first {
+            return (try planner.accessPlan(hint: .string(index)), shortcut.fetches ? .scanned : .nothing)
+        }
+        let winner = try planner.ranked(candidates)[0]
+        return (winner, fetching(winner))
     }
 
     /// The same for a read that adds a context to the errors of its filter, which a trial evaluates.

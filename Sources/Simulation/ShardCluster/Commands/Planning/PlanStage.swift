@@ -45,6 +45,13 @@ struct PlanStage {
 
     func contains(_ name: String) -> Bool { self.name == name || inputs.contains { $0.contains(name) } }
 
+    var fetches: Bool {
+        switch action {
+        case .scanCollection, .fetch, .lookUp(_, fetches: true, _): true
+        default: inputs.contains(where: \.fetches)
+        }
+    }
+
     var detailBytes: Int { inputs.reduce(details.bytes.count) { $0 + $1.detailBytes } }
 
     /// The index scans, from left to right.

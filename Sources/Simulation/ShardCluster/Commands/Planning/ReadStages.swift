@@ -86,7 +86,7 @@ extension TrialPlanner {
     }
 
     private func add(_ sort: SortPattern, to draft: inout Draft) {
-        let limit = query.limit.map { $0 > .max - query.skip ? .max : $0 + query.skip }
+        let limit = query.limit == nil ? nil : query.reach
         var details: BSONDocument = ["sortPattern": Self.pattern(of: sort), "memLimit": 104_857_600]
         if let limit { details.append("limitAmount", .integer(limit)) }
         details.append("type", draft.unfetched.isEmpty ? "simple" : "default")
@@ -94,7 +94,10 @@ extension TrialPlanner {
     }
 
     private func project(_ draft: inout Draft) {
-        if query.projection?.inclusions.map(draft.holds) != true { draft.fetch() }
+        if query.shownFields.map(draft.holds) != true { draft.fetch() }
+        if let fields = query.neededFields, !draft.unfetched.isEmpty {
+            draft.stage = Self.projecting(fields, of: draft.stage)
+        }
         guard let projection = query.projection else { return }
         let isCovered = draft.unfetched.count == 1
         let hasBranches = draft.unfetched.count > 1 || isCovered && draft.stage.scans.count > 1
@@ -122,7 +125,7 @@ extension IndexScan {
     }
 
     /// A hashed field of the shard key may be hashed in the index, too.
-    fileprivate func holds(_ key: ShardKeyPattern) -> Bool {
+    func holds(_ key: ShardKeyPattern) -> Bool {
         key.fields.allSatisfy {
             heldFields.containsSameBytes(as: $0.name) || $0.hashed && index.key[$0.name] == "hashed"
         }

@@ -46,13 +46,15 @@ struct AccessPlan: Sendable {
         return .index(scan.index.name, ranges: scan.ranges, reverse: false)
     }
 
-    /// Passes each document once to `body` and counts what is examined. `isCovered` fetches no documents.
+    /// Passes each document once to `body`, and counts what is examined if each is fetched.
+    ///
+    /// - Parameter log: Gets the documents that the branches of an `$or` fetch.
     func visit(
-        _ stored: StoredCollection, _ statistics: inout ReadStatistics, isCovered: Bool = false,
+        _ stored: StoredCollection, _ statistics: inout ReadStatistics, log: AccessLog.Search? = nil,
         _ body: (RecordID?, BSONDocument) throws(CommandError) -> Bool
     ) throws(CommandError) {
         var fetched = 0
-        defer { if !isCovered { statistics.documentsExamined += fetched } }
+        defer { statistics.documentsExamined += fetched }
         switch route {
         case .scan:
             try stored.forEach(.collectionScan) { (record, document) throws(CommandError) in
@@ -66,14 +68,17 @@ struct AccessPlan: Sendable {
             }
         case .branches(let scan):
             var all = BranchWalk(scan, in: stored, StepBudget())
+            all.log = log
             func next() throws(CommandError) -> KeyWalk.Step { try all.next() }
             try KeyWalk.forEach(next) { (record, document) throws(CommandError) in
                 fetched += 1
                 return try body(record, document)
             }
-            for (walk, matched) in zip(all.walks, all.matched) {
+            // A branch with a filter fetches its own documents.
+            if isExact, scan.branches.allSatisfy({ $0.filter != nil }) { fetched = 0 }
+            for (walk, branch) in zip(all.walks, scan.branches) {
                 statistics.keysExamined += walk.keys
-                fetched += walk.returned - matched
+                if branch.filter != nil { fetched += walk.returned }
             }
         case .union(let scans):
             var seen: Set<KeyString> = []

@@ -22,6 +22,7 @@ struct BranchScan: Sendable {
 
 /// Runs a `BranchScan` one work unit at a time.
 struct BranchWalk {
+    var log: AccessLog.Search?
     private let scan: BranchScan
     private let budget: StepBudget
     private(set) var walks: [KeyWalk]
@@ -53,8 +54,10 @@ struct BranchWalk {
             pending.removeFirst()
             return pending.isEmpty && scan.order == nil ? .end : .skipped
         }
-        guard case .found(_, let document) = step, try scan.branches[branch].filter?.matches(document) != false else {
-            return .skipped
+        guard case .found(_, let document) = step else { return .skipped }
+        if let filter = scan.branches[branch].filter {
+            log?.note(document)
+            guard try filter.matches(document) else { return .skipped }
         }
         matched[branch] += 1
         let id = KeyString(document["_id"] ?? .null)

@@ -32,25 +32,10 @@ extension GroupStage {
 
 extension Pipeline {
     /// The distinct group of a leading `$group`, or of one that follows a leading `$sort`.
-    fileprivate var distinctGroup: DistinctGroup? {
+    var distinctGroup: DistinctGroup? {
         let front = stages.drop { if case .sort = $0 { true } else { false } }
         guard stages.count - front.count <= 1, case .group(let group)? = front.first else { return nil }
         return group.distinctGroup
-    }
-
-    /// The query that the shards run for a pipeline: its leading filters, the sort after them, and the fields that the
-    /// first stage needs.
-    func query(_ matcher: Matcher, hint: BSONValue?) -> FindQuery {
-        let rest = afterLeadingFilter
-        var query = FindQuery(matcher)
-        query.hint = hint
-        (query.sort, query.limit) = (rest.leadingSort?.sort.collated(by: matcher.collation), rest.leadingSort?.limit)
-        if case .group(let group)? = rest.stages.first, group.countOnly != nil {
-            query.answer = .number
-        } else if let group = rest.distinctGroup {
-            query.answer = .distinctGroup(group)
-        }
-        return query
     }
 }
 
@@ -75,12 +60,16 @@ extension DistinctScan {
 
     /// Passes the first document of each value to `body`, for a `$group`.
     func visit(
-        _ stored: StoredCollection, _ statistics: inout ReadStatistics, _ budget: StepBudget, for query: FindQuery,
+        _ part: ReadSource.Part, _ statistics: inout ReadStatistics, _ budget: StepBudget, for query: FindQuery,
         _ body: (BSONDocument) throws(CommandError) -> Bool
     ) throws(CommandError) {
         let isCovered = covers(query)
         var own = ReadStatistics()
-        try visit(stored, &own, budget, isCovered: isCovered, where: { _ in true }, body)
+        func pass(_ document: BSONDocument) throws(CommandError) -> Bool {
+            if !isCovered { part.log?.note(document) }
+            return try body(document)
+        }
+        try visit(part.stored, &own, budget, isCovered: isCovered, where: { _ in true }, pass)
         if !isCovered { own.documentsExamined = own.returned }
         statistics = own
     }

@@ -28,6 +28,8 @@ struct FindQuery: Sendable {
     var projection: Projection?
     /// The projection as given.
     var projected = BSONDocument()
+    /// The only paths that the later stages of a pipeline read; nil if they need whole documents.
+    var neededFields: [String]?
     var skip = 0
     var limit: Int?
     var hint: BSONValue?
@@ -64,6 +66,21 @@ struct FindQuery: Sendable {
 
     /// Whether only the number of documents matters.
     var isCounting: Bool { isCount || answer == .number }
+
+    /// The paths that the answer is made of; nil if it needs whole documents.
+    var shownFields: [String]? { isCounting ? [] : neededFields ?? projection?.inclusions }
+
+    /// The number of matches up to the last one that is returned.
+    var reach: Int { limit.map { $0 > .max - skip ? .max : $0 + skip } ?? .max }
+
+    /// The query as the shards get it. If there are several, the router skips.
+    func sent(to source: ReadSource) -> FindQuery {
+        guard skip > 0, source.parts.count > 1 else { return self }
+        var query = self
+        query.skip = 0
+        if limit != nil { query.limit = reach }
+        return query
+    }
 
     /// Whether `$natural` requires a collection scan.
     var isNatural: Bool { hint?.document?.first?.key == "$natural" }

@@ -69,17 +69,17 @@ private struct QueryRun {
         let plan = try part.access(query.matcher, sort: sort, hint: query.hint, limits: query.limits)
         result.plans.append(plan)
         var statistics = ReadStatistics()
-        let before = found.count
-        // Without a sort, earlier shards' documents count towards the limit; with one, each shard may contribute all.
-        let due = sort == nil ? reach - before : reach
+        // Without a sort, only the first shards' documents are needed; with one, each shard may contribute all.
+        let due = sort == nil && source.takesShortcuts ? reach - found.count : reach
         var matched = 0
-        if sort == nil, found.count >= reach {
+        var matches: [BSONDocument] = []
+        if due <= 0 {
             result.statistics.append(statistics)
             return
         }
-        let covered = query.form == .document ? CoveredProjection(query, plan, source.pattern) : nil
+        let covered = CoveredProjection(query, part)
         let (isExact, isSorted, hides) = (plan.isExact, plan.isSorted, part.hidden != nil)
-        statistics = try source.visit(part, plan, query.matcher, need: need, isCovered: covered != nil) {
+        statistics = try source.visit(part, plan, query.matcher, need: need) {
             (record, document, count) throws(CommandError) in
             try budget.take(examining: document)
             if hides, source.isOrphan(document, in: part) { return true }
@@ -87,12 +87,19 @@ private struct QueryRun {
             let shown = covered?.document(document) ?? query.form(of: document, record, plan)
             try add(document, shown: shown, isStored: record != nil && shown == nil)
             matched += count
+            if part.log != nil, part.fetching == .returned { matches.append(document) }
             if isSorted { return matched < due }
             if found.count > Self.pruneThreshold || heldBytes > Self.pruneBytes, found.count / 2 > reach { prune() }
             return true
         }
         if !plan.isSorted { prune() }
         statistics.returned = min(matched, due)
+        if part.fetching == .returned {
+            let skip = query.sent(to: source).skip
+            statistics.documentsExamined = max(0, statistics.returned - skip)
+            if !isSorted, let sort { matches = try sort.sorted(matches) }
+            for document in matches.prefix(due).dropFirst(skip) { part.log?.note(document) }
+        }
         result.statistics.append(statistics)
     }
 
@@ -163,43 +170,5 @@ extension FindQuery {
             document["$recordId"] = .int64(record?.raw ?? 0)
             return document
         }
-    }
-}
-
-/// A projection that an index covers, so that no documents are fetched.
-struct CoveredProjection: Sendable {
-    /// The returned fields, in the index's order.
-    private let shown: [FieldPath]
-
-    /// Nil where documents must be fetched: for fields or conditions that the index does not hold, for arrays, and on a
-    /// sharded collection whose shard key the index does not hold.
-    init?(_ query: FindQuery, _ plan: AccessPlan, _ pattern: ShardKeyPattern?) {
-        guard let scan = plan.scan, scan.isExact, !scan.isMultikey || scan.checksEachKey, plan.isSorted,
-            let wanted = Self.fields(query)
-        else { return nil }
-        // An index with a collation holds sort keys instead of strings.
-        guard wanted.isEmpty || scan.index.collation.isSimple else { return nil }
-        let held = scan.isMultikey ? scan.heldFields : scan.index.key.filter { $0.value.double != nil }.map(\.key)
-        guard wanted.allSatisfy(held.containsSameBytes) else { return nil }
-        if let pattern, !pattern.fields.allSatisfy({ held.containsSameBytes(as: $0.name) }) { return nil }
-        shown = held.filter(wanted.containsSameBytes).map { FieldPath($0) }
-    }
-
-    /// The fields that must be read; a count needs none.
-    private static func fields(_ query: FindQuery) -> [String]? {
-        switch query.answer {
-        case .documents: query.projection?.inclusions
-        case .count, .number: []
-        case .distinct, .distinctGroup: nil
-        }
-    }
-
-    /// The document as the keys have it: missing fields are null.
-    func document(_ document: BSONDocument) -> BSONDocument {
-        var result = BSONDocument()
-        for path in shown {
-            result = DocumentStage.setting(result, path.parts[...], document.value(at: path.parts) ?? .null)
-        }
-        return result
     }
 }

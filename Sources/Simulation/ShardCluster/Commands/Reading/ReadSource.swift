@@ -16,20 +16,26 @@ struct ReadSource: Sendable {
         let computesBulk: Bool
         /// The plan of the command's query, once the planner has chosen it.
         let plan: AccessPlan?
+        let fetching: Fetching
+        let log: AccessLog.Search?
 
         init(
             shard: ShardID, stored: StoredCollection, hidden: [ShardKeyRange]?, computesBulk: Bool = false,
-            plan: AccessPlan? = nil
+            plan: AccessPlan? = nil, fetching: Fetching = .scanned, log: AccessLog.Search? = nil
         ) {
             self.computesBulk = computesBulk && !stored.bulk.isEmpty
             self.shard = shard
             self.stored = stored
             self.hidden = hidden
             self.plan = plan
+            self.fetching = fetching
+            self.log = log
         }
 
-        func following(_ plan: AccessPlan) -> Part {
-            Part(shard: shard, stored: stored, hidden: hidden, computesBulk: computesBulk, plan: plan)
+        func following(_ plan: AccessPlan, fetching: Fetching, log: AccessLog.Search?) -> Part {
+            Part(
+                shard: shard, stored: stored, hidden: hidden, computesBulk: computesBulk, plan: plan,
+                fetching: fetching, log: log)
         }
 
         /// The planner's choice, or else a plan by rule.
@@ -46,6 +52,8 @@ struct ReadSource: Sendable {
     let pattern: ShardKeyPattern?
     /// Whether a targeted shard was omitted because it is unavailable.
     var isPartial = false
+    /// Whether a read may omit work that a server does, but that cannot change the result. Not if it is counted.
+    var takesShortcuts = true
 
     static let empty = ReadSource(parts: [], pattern: nil)
 
@@ -70,8 +78,10 @@ struct ReadSource: Sendable {
 
 extension Cluster {
     /// The parts that can contain matches, through a router or on one node directly.
+    ///
+    /// - Parameter isMultiWrite: Outside of transactions, a router sends such a write to one shard or else to all.
     mutating func source(
-        of name: Namespace, for matcher: Matcher, _ request: CommandRequest
+        of name: Namespace, for matcher: Matcher, _ request: CommandRequest, isMultiWrite: Bool = false
     ) throws(CommandError) -> ReadSource {
         if isProfile(name) { return ReadSource(documents: profileDocuments(of: name.database, at: request.node)) }
         if name.database == "config", ["transactions", "rangeDeletions"].contains(name.collection) {
@@ -91,7 +101,12 @@ extension Cluster {
         }
         let source: ReadSource
         switch request.node {
-        case .router(let router): source = try routedSource(of: name, for: matcher, router: router, request)
+        case .router(let router):
+            guard var owners = try shardsOwning(name, matching: matcher, router: router) else { return .empty }
+            if isMultiWrite, owners.count > 1, running.transaction == nil {
+                owners = try shardsOwning(name, nil, router: router)
+            }
+            source = try routedSource(of: name, for: matcher, owners: owners, request)
         case .primary(let shard), .member(let shard, _):
             try enter(shard, for: name, request)
             try requireUnprepared(name, matcher, on: [shard], request)
@@ -103,9 +118,8 @@ extension Cluster {
     }
 
     private mutating func routedSource(
-        of name: Namespace, for matcher: Matcher, router: Int, _ request: CommandRequest
+        of name: Namespace, for matcher: Matcher, owners: [ShardID], _ request: CommandRequest
     ) throws(CommandError) -> ReadSource {
-        guard let owners = try shardsOwning(name, matching: matcher, router: router) else { return .empty }
         let targets =
             request.omitsUnavailableShards
             ? owners.filter { select(running.context.preference, on: $0, for: request.node) != nil } : owners

@@ -25,8 +25,10 @@ extension Cluster {
         constants.collation = matcher.collation
         constants.variables = matcher.constants.variables
         let filter: [BSONValue] = matcher.filter.isEmpty ? [] : [["$match": .document(matcher.filter)]]
-        let pipeline = try self.pipeline(stages + filter, constants)
-        return ReadSource(documents: try results(of: pipeline, on: source, nil, constants, request).0)
+        // The command may also read this view by a join.
+        let paging = (try? request.namespace()) == name ? request.stagesOfSortAndLimit : []
+        let pipeline = try self.pipeline(stages + filter + paging, constants)
+        return ReadSource(documents: try results(of: pipeline, on: source, nil, constants, request).results)
     }
 
     /// A view's stages run under its own collation, so a command cannot name another one.
@@ -48,7 +50,7 @@ extension Cluster {
         case .pipeline?: stages += document["pipeline"]?.array ?? []
         case .filter(let field)? where request.traits.contains(.readsDocuments):
             if let filter = document[field]?.document, !filter.isEmpty { stages.append(["$match": .document(filter)]) }
-            if let sort = document["sort"]?.document, !sort.isEmpty { stages.append(["$sort": .document(sort)]) }
+            stages += request.stagesOfSortAndLimit
         default: try requireNoView(name)
         }
         var command: BSONDocument = [
@@ -60,5 +62,19 @@ extension Cluster {
         return CommandRequest(
             calledAs: "aggregate", document: command,
             database: request.database, node: request.node, client: request.client)
+    }
+}
+
+extension CommandRequest {
+    /// The stages that keep the documents of a find up to the last one that it returns.
+    fileprivate var stagesOfSortAndLimit: [BSONValue] {
+        guard name == "find", document["sort"]?.document?.firstKey != "$natural" else { return [] }
+        var stages: [BSONValue] = []
+        if let sort = document["sort"]?.document, !sort.isEmpty { stages.append(["$sort": .document(sort)]) }
+        if let limit = document["limit"]?.int64, limit > 0 {
+            let reach = limit.addingReportingOverflow(max(0, document["skip"]?.int64 ?? 0))
+            if !reach.overflow { stages.append(["$limit": .int64(reach.partialValue)]) }
+        }
+        return stages
     }
 }

@@ -70,7 +70,7 @@ extension MatchPredicate {
         case .not(let predicates): allCuts(predicates.map(\.keyCuts))
         case .type: [Int64(Int32.min), Int64(Int32.max) + 1]
         case .exists, .pattern, .size, .elementMatches, .elementSatisfies: []
-        case .modulo, .bits, .collated: nil
+        case .modulo, .bits, .collated, .keys: nil
         }
     }
 

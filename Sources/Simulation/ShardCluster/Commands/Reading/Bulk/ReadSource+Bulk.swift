@@ -12,21 +12,25 @@ extension ReadSource {
     }
 
     /// Like `AccessPlan.visit`, but may omit generated documents that do not match or are not needed.
+    ///
+    /// It counts and logs the documents of a part that fetches all that it scans.
     func visit(
-        _ part: Part, _ plan: AccessPlan, _ matcher: Matcher, need: BulkSelection.Need, isCovered: Bool = false,
-        _ body: BulkScan.Receiver
+        _ part: Part, _ plan: AccessPlan, _ matcher: Matcher, need: BulkSelection.Need, _ body: BulkScan.Receiver
     ) throws(CommandError) -> ReadStatistics {
         var statistics = ReadStatistics()
+        let log = part.fetching == .scanned ? part.log : nil
         let omitsNothing =
             if case .all = need { plan.isExact && plan.scan?.keyFilter == nil && part.hidden == nil } else { false }
         if part.computesBulk, !omitsNothing, let scan = bulkScan(part, plan, matcher) {
             statistics = try scan.visit(need, body)
-            if isCovered { statistics.documentsExamined = 0 }
+            if let log { try plan.generate(first: statistics.documentsExamined, of: part.stored, for: log) }
         } else {
-            try plan.visit(part.stored, &statistics, isCovered: isCovered) { (record, document) throws(CommandError) in
-                try body(record, document, 1)
+            try plan.visit(part.stored, &statistics, log: log) { (record, document) throws(CommandError) in
+                log?.note(document)
+                return try body(record, document, 1)
             }
         }
+        if part.fetching != .scanned { statistics.documentsExamined = 0 }
         return statistics
     }
 
@@ -100,5 +104,22 @@ extension ReadSource {
             _ = try body(document(at: position))
         }
         return statistics
+    }
+}
+
+extension AccessPlan {
+    /// Creates the documents that a `BulkScan` has only counted.
+    fileprivate func generate(first count: Int, of stored: StoredCollection, for log: AccessLog.Search)
+        throws(CommandError)
+    {
+        guard count > 0 else { return }
+        var left = count
+        var statistics = ReadStatistics()
+        try visit(stored, &statistics) { (_, document) throws(CommandError) in
+            try WorkMeter.charge(1)
+            log.note(document)
+            left -= 1
+            return left > 0 && !log.isFull
+        }
     }
 }
