@@ -34,6 +34,10 @@ extension Machine {
         try replaceDocuments(by: store, suffix: "", at: span)
         // Variables outlive the copy, so only code that keeps its data in one returns these strings.
         _ = try onCopy(of: sandbox.copy) { (machine) throws(Interruption) in
+            for name in sandbox.cluster.filledCollections {
+                // The learner's validator may refuse the longer strings.
+                _ = machine.send(["collMod": .string(name.collection), "validationLevel": "off"], on: name.database)
+            }
             try machine.replaceDocuments(by: store, suffix: " (from a variable)", at: span)
             return .undefined
         }
