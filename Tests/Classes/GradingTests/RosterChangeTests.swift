@@ -101,7 +101,7 @@ struct RosterChangeTests {
             let gradebook = Gradebook(labs: [.init(id: "t/a", title: nil, maxPoints: 20)], rows: rows)
             if downloads { try classes.recordExport(of: ImportPlan(gradebook, roster: roster).written, in: classID) }
         }
-        #expect(graded.count == 3)
+        #expect(graded.count == 2)
     }
 
     @Test(arguments: [

@@ -137,11 +137,11 @@ def test_register_back_up_and_restore(machine, kind, request):
     )
     with machine.service(port):
         administrator = machine.administrator(port)
-        dashboard, platforms = (
-            administrator.get("/classes/1"),
+        people, platforms = (
+            administrator.get("/classes/1/people"),
             administrator.get("/platforms"),
         )
-        assert "Ada Early" in dashboard and "Bo Late" not in dashboard
+        assert "Ada Early" in people and "Bo Late" not in people
         assert (
             "canvas.instructure.com" in platforms and "moodle.example.org" in platforms
         )
