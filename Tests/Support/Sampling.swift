@@ -1,4 +1,5 @@
 import Foundation
+package import Testing
 
 /// The size of a long seeded or exhaustive test: `full` with SHARDLAB_TEST_ALL=1, which `make test-all` sets.
 package func sampled<Size>(_ sample: Size, full: Size) -> Size {
@@ -8,4 +9,9 @@ package func sampled<Size>(_ sample: Size, full: Size) -> Size {
 /// Every `stride`th element from `offset` on, or all of them in `make test-all`.
 package func sampled<Element>(every stride: Int, of all: [Element], offset: Int = 0) -> [Element] {
     sampled(all.indices.filter { $0 % stride == offset % stride }.map { all[$0] }, full: all)
+}
+
+extension Trait where Self == ConditionTrait {
+    /// Keeps a test out of the gate.
+    package static var slow: Self { .enabled(if: sampled(false, full: true), "Only `make test-all` runs slow tests.") }
 }

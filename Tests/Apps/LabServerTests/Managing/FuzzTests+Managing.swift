@@ -9,7 +9,7 @@ import Testing
 extension FuzzTests {
     private static let roster = "First name,Last name,Email address\nAda,L,ada@example.org\nBo,C,bo@example.org\n"
 
-    @Test("No form of the staff causes a server error or loses the administrator", arguments: UInt64(1)...2)
+    @Test("No form of the staff causes a server error or loses the administrator", .slow, arguments: UInt64(1)...2)
     func staffForms(seed: UInt64) async throws {
         let site = try ManagedSite()
         let users =
