@@ -51,8 +51,9 @@ extension StepProof {
         }
         let prose = step.nodes.compactMap { if case .prose(let prose) = $0 { prose.markdown } else { nil } }
         let text = (prose + [exercise.title]).joined(separator: "\n")
-        var warnings = [test.unreliableWrite, test.unmentionedID(in: text)].compactMap(\.self)
-        if isStrict { warnings += test.weaknesses(variants: variants) }
+        let warnings =
+            [test.unreliableWrite, test.unmentionedID(in: text)].compactMap(\.self)
+            + test.weaknesses(variants: variants)
         return results + warnings.map { found($0).asWarning }
     }
 

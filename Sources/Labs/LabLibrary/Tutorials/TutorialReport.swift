@@ -109,7 +109,7 @@ struct TutorialReport {
         let graded = questions.count(where: \.isGraded)
         let caution =
             "A wrong query can still give the right result on this data. "
-            + "Before you give marks, look for those with `shardlab test --strict`."
+            + "Before you give marks, look for those with `shardlab test`."
         var lines = ["", "\(counted(graded, "exercise")) from \(counted(questions.count, "question")):"]
         for question in questions {
             lines += [question.title, "  \(question.outcome)"]
