@@ -1,4 +1,4 @@
-"""What `test --strict` finds in exercises."""
+"""What `test` finds in exercises."""
 
 import re
 
@@ -11,9 +11,9 @@ LARGE = "db.orders.find({ total: { $gt: 10 } })"
 NAMES = "db.orders.find({}, { name: 1 })"
 
 
-def check(program, blocks):
+def check(program, blocks, *options):
     write(program, blocks.replace('"Task"', 'hardcoded="These tests are about other findings." "Task"'))
-    done = program.run("test", LAB_ID, "--strict")
+    done = program.run("test", LAB_ID, *options)
     return done.returncode, " ".join((done.stdout + done.stderr).split())
 
 
@@ -64,7 +64,7 @@ def test_near_misses_are_warnings(program, blocks, names):
     ids=lambda value: "" if "\n" in str(value) else None,
 )
 def test_findings(program, blocks, status, words):
-    found, text = check(program, blocks)
+    found, text = check(program, blocks, "--strict")
     assert words in text
     assert found == status
 
