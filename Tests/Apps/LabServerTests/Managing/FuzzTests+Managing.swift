@@ -1,6 +1,7 @@
 import Classroom
 import SimKernel
 import Storage
+import TestSupport
 import Testing
 
 @testable import LabServer
