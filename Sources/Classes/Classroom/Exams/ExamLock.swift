@@ -10,12 +10,18 @@ package struct ExamLock: Sendable, Hashable, Codable {
 
     static let refusal = "An exam on this server uses this lab, so you cannot open it until that exam is over."
 
-    /// A bundled lab is only locked during the main window, so that its absence reveals nothing beforehand. Any other
-    /// is locked until the last sitting. Nil if the lab is not part of an exam.
+    /// A bundled lab is only locked during the main window and while a clock runs, so that its absence reveals nothing
+    /// beforehand. Any other is locked until the last sitting. Nil if the lab is not part of an exam.
     package init?(on lab: String, isBundled: Bool, in schedule: Schedule) {
-        guard let rules = schedule.assignments[lab], rules.isExam, schedule.labClass.ended == nil else { return nil }
+        guard let rules = schedule.assignments[lab], let exam = rules.exam, schedule.labClass.ended == nil else {
+            return nil
+        }
         let first = isBundled ? rules.opens ?? .min : .min
-        let last = (isBundled ? schedule.cutoffs(of: lab, for: nil).closes : schedule.lastClose(of: lab)) ?? .max
+        var last = (isBundled ? schedule.cutoffs(of: lab, for: nil).closes : schedule.lastClose(of: lab)) ?? .max
+        for (person, starts) in schedule.examStarts {
+            guard let start = starts[exam] else { continue }
+            last = max(last, schedule.cutoffs(of: lab, for: person).started(at: start).closes ?? .max)
+        }
         guard first <= last else { return nil }
         classID = schedule.labClass.id
         period = first...last

@@ -31,8 +31,8 @@ struct ExamSecrecyTests {
                 "2 parts, 60 minutes, 50 points"))
     }
 
-    @Test func aBundledLabIsLockedOnEveryServerButOnlyDuringTheMainWindow() async throws {
-        let midterm = try await Midterm(labs: [Self.bundled], ["opens": "2097-01-01T00:00"])
+    @Test func aBundledLabIsLockedOnEveryServerInTheMainWindowAndWhileAClockRuns() async throws {
+        let midterm = try await Midterm(labs: [Self.bundled], ["opens": "2097-01-01T00:00"], listsShippedLabs: true)
         let site = midterm.site
         let other = site.site.second()
         let people = try outsiders(of: site) + [midterm.learner]
@@ -54,10 +54,14 @@ struct ExamSecrecyTests {
         try await site.post(midterm.gradePath(), ["do": "window", "due": "2098-06-01T00:00"])
         try midterm.close()
         for user in people { #expect(try await other.get(path + "?seed=1", headers: user.headers).status == 200) }
+        try await midterm.start()
+        #expect(try await other.get(path + "?seed=1", headers: people[0].headers).status == 403)
+        try midterm.pass(minutes: 61)
+        #expect(try await other.get(path + "?seed=1", headers: people[0].headers).status == 200)
     }
 
     @Test func aBundledLabStaysClosedBeforeARetake() async throws {
-        let midterm = try await Midterm(labs: [Self.bundled])
+        let midterm = try await Midterm(labs: [Self.bundled], listsShippedLabs: true)
         try await midterm.start()
         try midterm.close()
         try await midterm.site.post(
@@ -83,7 +87,7 @@ struct ExamSecrecyTests {
     }
 
     @Test func theFormRefusesToLockAnotherClassOutOfItsHomework() async throws {
-        let midterm = try await Midterm()
+        let midterm = try await Midterm(listsShippedLabs: true)
         let spring = try midterm.site.classes.addClass(named: "Spring", clock: 0).id
         try midterm.site.classes.changeSchedule(of: spring) {
             $0.assignments[Self.bundled] = Assignment(due: 4_000_000_000)
@@ -93,7 +97,7 @@ struct ExamSecrecyTests {
     }
 
     @Test func whileTheClockRunsOnlyTheExamAndTheManualOpen() async throws {
-        let midterm = try await Midterm()
+        let midterm = try await Midterm(listsShippedLabs: true)
         let site = midterm.site
         try await midterm.start()
         for path in [
@@ -127,6 +131,8 @@ struct ExamSecrecyTests {
 
         #expect(try await site.get(midterm.path, as: midterm.learner).body.contains("/labs/own/first"))
         #expect(try await site.get("/labs/own/first", as: midterm.learner).body.contains("db.items.insertOne({})"))
+        let review = try await site.get("/labs/own/first", as: midterm.learner)
+        #expect(review.body.contains("The exam is over") && !review.body.contains("halves the points"))
         #expect(try await site.get("/labs/own/first?seed=1", as: midterm.learner).status == 403)
         #expect(try await !site.get(midterm.path, as: absent).body.contains("The Vault"))
         try await midterm.start(as: absent)
