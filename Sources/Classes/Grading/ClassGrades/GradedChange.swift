@@ -81,6 +81,11 @@ private struct GradedChange {
             return true
         }
         guard let new = try schedule(afterTrying: apply) else { return false }
+        // A lab that joins an exam loses its earlier sittings, which `work` still has.
+        if new.assignments.contains(where: { $1.isExam && $1.exam != old.assignments[$0]?.exam }) {
+            try gradeLocked(precondition, change, review)
+            return true
+        }
         let after = try ClassGrades(work, in: new, by: reader, now: now)
         let differences: [GradeDifference] = after.differences(from: before)
         try review(differences)
