@@ -110,7 +110,8 @@ package struct ClassGrader: Sendable {
         var hasStarted = false
         var sitting: MemberAttempt?
         for work in part.attempts {
-            help.add(work)
+            // Practice is no help in an exam.
+            if !assignment.isExam || work.origin == .exam || work.isAccepted { help.add(work) }
             guard work.attempt.header.isGraded else { continue }
             let reason: LabGrade.Reason? = Self.reason(toOmit: work, from: assignment, usage: usage)
             if reason == nil, !hasStarted {
@@ -154,6 +155,8 @@ package struct ClassGrader: Sendable {
         let most: Int = candidates.map { ($0.0.history.last?.points ?? 0) * scale / max($0.0.maxPoints, 1) }.max() ?? 0
         grade.latePoints = max(most - (grade.work?.points ?? 0), grade.work?.latePoints ?? 0)
         grade.help = help.total
+        // An exam shows its solutions only for the review.
+        if assignment.isExam { grade.help.solutions = 0 }
         grade.help.hasOpenedDemo =
             part.demoOpened.map { $0 <= min(grade.cutoffs.closes ?? .max, ended ?? .max) } ?? false
     }

@@ -65,10 +65,12 @@ package struct GradeBreakdown {
             work.uncheckedPoints > 0 ? unchecked : "",
             work.awaitsCheck ? "the current step is done but not checked" : "",
         ]
+        let scale = isPart && Double(work.possible) != grade.maximum ? " lab points" : ""
         var rows: [Markup] = [
             Self.row(
                 grade.cutoffs.due.map { "Earned by \(dates.text($0))" } ?? "Earned",
-                note: notes.filter { !$0.isEmpty }.joined(separator: "; "), "\(work.points) of \(work.maxPoints)")
+                note: notes.filter { !$0.isEmpty }.joined(separator: "; "),
+                "\(work.points) of \(work.maxPoints)\(scale)")
         ]
         if work.latePoints > 0 {
             let percent: String = Points.text(work.lateCredit * 100 / Double(work.latePoints))

@@ -48,10 +48,14 @@ struct LabHeader {
             """
     }
 
-    private var progress: Markup {
+    /// In a review, the attempt's points are no longer the grade.
+    private var earned: Markup {
         let attempt = AttemptPoints(session, isAssigned: page.visitor.isGraded)
-        let earned: Markup =
-            sitting == nil ? attempt.markup : "\(page.pointsText(session.points, of: attempt.possible))"
+        guard sitting != nil else { return attempt.markup }
+        return page.isExamReview ? "Review" : "\(page.pointsText(session.points, of: attempt.possible))"
+    }
+
+    private var progress: Markup {
         if let puzzle = page.puzzle {
             return """
                 \(sitting == nil ? puzzle.markup : allParts)
@@ -104,6 +108,7 @@ struct LabHeader {
         if enrolment.limitNotice(forAttempt: page.live.savedID) != nil {
             return ("Over the attempt limit: points do not count", "tag warn")
         }
+        if page.isExamReview { return ("The exam is over: see your grade", "facts") }
         if let end = page.limits.end, end - now < 24 * 3_600 {
             return (Countdown.markup(seconds: max(end - now, 0), source: page.address.path(Countdown.part)), "tag on")
         }
@@ -132,4 +137,8 @@ struct LabHeader {
         let path = page.address.path("", number == current ? [] : [("step", String(number))])
         return StepLink(page: page, step: step).markup(path: number <= current ? path : nil)
     }
+}
+
+extension LabPage {
+    var isExamReview: Bool { visitor.enrolment?.sitting.map { WallTime.now() > $0.end } ?? false }
 }

@@ -38,7 +38,7 @@ struct StepHelp {
             return nil
         }
         let solution: Markup = """
-            <p>Showing the solution halves the points for this step.</p>
+            \(if: !page.isExamReview, "<p>Showing the solution halves the points for this step.</p>")
             \(page.form("<button name=\"do\" value=\"solution\"\(page.disabledOnCopy)>Show the solution</button>"))
             """
         return """
