@@ -151,7 +151,9 @@ struct RoleTests {
             let path = route.path.replacing(/\{(\w+)\}/) { values[String($0.1)] ?? "1" }
             let refusal = Expected.refusal(of: caller, route)
             for method in route.method == .get && refusal != nil ? [.get, .head] : [route.method] {
-                let answer = try await site.send(method, path, headers, RequestBody(buffer: ByteBuffer()))
+                // An assistant may send the form of a grade only to supervise an exam.
+                let form = method == .post && route.path.hasSuffix("/grades/{topic}/{name}") ? "do=minutes" : ""
+                let answer = try await site.send(method, path, headers, RequestBody(buffer: ByteBuffer(string: form)))
                 guard let refusal else {
                     let isRefused = [401, 403].contains(answer.status) || answer.body.contains("Class not found")
                     #expect(!isRefused && answer.status < 500, "\(method) \(route.path): \(answer.status)")

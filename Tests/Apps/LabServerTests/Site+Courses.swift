@@ -9,7 +9,8 @@ extension Site {
     /// A site with the course "shops" of the labs `sample/shop`, `sample/two` and `sample/three`, which requires the
     /// first, and the course "extras" of `sample/extra`.
     static func withCourses(
-        learner: String? = "Ann", access: SiteAccess = .owner, adding more: [String: String] = [:]
+        learner: String? = "Ann", access: SiteAccess = .owner, adding more: [String: String] = [:],
+        listsShippedLabs: Bool = false
     ) throws -> Site {
         var files = [
             "courses/shops.md": """
@@ -35,7 +36,8 @@ extension Site {
         files.merge(more) { $1 }
         let concepts = "database: shop\nconcepts: [{ term: Item, means: A thing for sale. }]"
         return try Site(
-            learner: learner, access: access, text: lab.replacing("database: shop", with: concepts), files: files)
+            learner: learner, access: access, text: lab.replacing("database: shop", with: concepts), files: files,
+            listsShippedLabs: listsShippedLabs)
     }
 
     /// Types lines into the shell of the page at `path`; returns the last page.

@@ -11,7 +11,7 @@ import Testing
 struct PrivacyTests {
     /// Tables that hold nothing about a single person. Every other table must be covered by export and deletion.
     private static let classTables: Set<String> = [
-        "class", "assignment", "roster", "grade_column", "replay_run", "pack", "pack_item",
+        "class", "assignment", "exam", "roster", "grade_column", "replay_run", "pack", "pack_item",
         "platform_context", "platform_service", "platform_list", "line_item",
     ]
     private static let serverTables: Set<String> = [

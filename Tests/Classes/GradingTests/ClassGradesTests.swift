@@ -213,12 +213,15 @@ import Testing
         lenient.labClass.countsHomeWork = true
         let file = try upload(home.prepare(person.learner).text)
         let changes: [(inout Assignment) -> Void] = [
-            { $0.modes = [.challenge] }, { $0.maxAttempts = 2 }, { $0.exam = "exams/1" },
+            { $0.modes = [.challenge] }, { $0.maxAttempts = 2 }, { $0.exam = "t/base" },
         ]
         for change in changes {
             var rules = Assignment()
             change(&rules)
-            try classes.changeSchedule(of: labClass.id) { $0.assignments["t/base"] = rules }
+            try classes.changeSchedule(of: labClass.id) { schedule in
+                schedule.assignments["t/base"] = rules
+                if let id = rules.exam { schedule.exams[id] = Exam(id: id, number: 1) }
+            }
             #expect(try lenient.grade()?.omissions == [.upload(file.id)])
         }
     }

@@ -28,8 +28,6 @@ def test_written_points_appear_when_they_are_released(browser, program, assert_a
             page.fill(f"[name={name}]", value)
         page.uncheck("[name=start-code]")
         follow(instructor, "Save")
-        # The lab was homework.
-        follow(instructor, "Save")
 
         learner = browser.person(site.address, "Learner 07")
         learner.open(PATH)

@@ -234,7 +234,7 @@ def test_an_exam_withholds_files(server, learner):
     Exam(server).start(learner)
     for line in TO_STEP_2:
         learner.type(line)
-    pages = [learner.page(part) for part in ("", "?step=1", "/finish")]
+    pages = [learner.page(part) for part in ("", "?step=1")]
     pages += [learner.press("line", status=200, line=line).text for line in (":file", ":file 1")]
     pages += [learner.request("GET", f"{PATH}/file?{step}name=front.cfg").text for step in ("", "step=1&")]
-    assert [("httpchk" in page, "once the solutions are released" in page) for page in pages] == [(False, True)] * 7
+    assert [("httpchk" in page, "once the solutions are released" in page) for page in pages] == [(False, True)] * 6

@@ -207,7 +207,7 @@ def test_a_second_account_is_not_exported_until_staff_decide(server, instructor,
     sit(exam, zed, *SOLVE)
     for name in ("Lee Ann", "Lee, Ann"):
         zed.post("/account", {"do": "rename", "name": name})
-        assert instructor.exported() == "7"
+        assert instructor.exported() == "6"
     assert "Second account: left out" in instructor.get(f"{CLASS}/grades")
     assert "Same person as Ann Lee?" in instructor.get(f"{CLASS}/people")
 
@@ -215,7 +215,7 @@ def test_a_second_account_is_not_exported_until_staff_decide(server, instructor,
     assert instructor.exported() == "8"
 
 
-@pytest.mark.parametrize(("counting", "grade"), [("Ann Lee", "7"), ("Ann Lee (lost link)", "8")])
+@pytest.mark.parametrize(("counting", "grade"), [("Ann Lee", "6"), ("Ann Lee (lost link)", "8")])
 def test_a_merge_asks_which_sitting_counts_and_previews_the_grade(server, instructor, ann, counting, grade):
     exam = Exam(instructor, LAB, title="The shop")
     sit(exam, ann, ":answer 2", *SOLVE)
@@ -225,7 +225,7 @@ def test_a_merge_asks_which_sitting_counts_and_previews_the_grade(server, instru
     assert "Whose attempt counts?" in instructor.post(path, fields | {"confirmed": 1}, status=200).text
 
     preview = instructor.post(path, fields | {f"counts-{exam.id}": instructor.person(counting)}, status=200).text
-    assert re.findall(r'<td class="number">(\d) of 8', preview)[:3] == ["8", "7", grade]
+    assert re.findall(r'<td class="number">(\d) of 8', preview)[:3] == ["8", "6", grade]
     hidden = re.findall(r'type="hidden" name="(.*?)" value="(.*?)"', preview)
     instructor.post(path, {name: html.unescape(value) for name, value in hidden})
     assert instructor.grades(exam.id) == {"Ann Lee": grade}

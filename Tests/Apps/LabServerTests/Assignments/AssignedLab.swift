@@ -143,6 +143,15 @@ final class AssignedLab {
         return try managed.site.labs.grader(of: labClass).grades(of: labClass).rows.first?.grades[Self.id]?.text
     }
 
+    /// Ends the ten minutes of the learner's exam. Their work so far is in time.
+    func endExamTime() throws {
+        try managed.site.host.store.write {
+            try $0.execute(sql: "UPDATE exam_start SET started = ?", arguments: [WallTime.now() - 600])
+            try DataStore.markSchedulesChanged($0)
+        }
+        TestClock.tick()
+    }
+
     /// Makes the learner's attempts and the start of their exam this much older.
     func age(by seconds: Int64) throws {
         try managed.site.host.store.write {

@@ -47,13 +47,11 @@ struct AttemptLimitTests {
         return lab
     }
 
-    @Test(
-        arguments: [(true, nil, "10 of 10"), (true, 600, "no grade"), (false, nil, "no grade")]
-            as [(Bool, Int?, String)])
-    func onlyAnUntimedPuzzleCanBeSkippedForFree(isPuzzle: Bool, minutes: Int?, grade: String) async throws {
+    @Test(arguments: [(true, "10 of 10"), (false, "no grade")])
+    func onlyAPuzzleCanBeSkippedForFree(isPuzzle: Bool, grade: String) async throws {
         let lab = try Self.lab(isPuzzle: isPuzzle)
         try await lab.send(["do": "again"])
-        try lab.assign(.homework) { ($0.maxAttempts, $0.minutes) = (1, minutes) }
+        try lab.assign(.homework) { $0.maxAttempts = 1 }
         let counts = grade != "no grade"
         #expect(try await lab.get().body.contains(Self.notice) != counts)
         try await lab.insert()
@@ -167,18 +165,21 @@ struct AttemptLimitTests {
     private func compare(_ lab: AssignedLab, query: String, _ comment: Comment) async throws {
         let grade = try lab.fullGrade
         let home = try await lab.home
-        let shown = home.firstMatch(of: /(?:✓|Grade:) (\d+) of 10/).flatMap { Double($0.1) }
-        try #require((shown ?? 0) == grade?.points ?? 0, comment)
+        let shown = home.firstMatch(of: /(?:✓|Grade(?: so far)?:) (\d+) of 10/).flatMap { Double($0.1) }
+        // The home page is closed while the clock of an exam runs.
+        if !home.isEmpty { try #require((shown ?? 0) == grade?.points ?? 0, comment) }
 
         let page = try await lab.get(query)
         guard page.status == 200, let number = page.body.firstMatch(of: /data-attempt="(\d+)"/)?.1 else { return }
         let mode = query.isEmpty ? "lab" : "challenge"
         let open = try #require(
             try lab.attempts.first { $0.attempt.header.mode == mode && "\($0.attempt.header.number)" == number })
-        let end = try await lab.get("/finish" + query).body
         let isWarned = page.body.contains(Self.notice)
-        try #require(end.contains(Self.notice) == isWarned, comment)
-        try #require(end.contains("already handed in") != isWarned, comment)
+        if try lab.rules?.isExam == false {
+            let end = try await lab.get("/finish" + query).body
+            try #require(end.contains(Self.notice) == isWarned, comment)
+            try #require(end.contains("already handed in") != isWarned, comment)
+        }
         if !isWarned { try #require(grade?.points ?? 0 >= Double(open.status.points), comment) }
         guard open.inputs > 0 else { return }
         let isOmitted = grade?.omissions.contains(.attempt(open.attempt.id, .tooManyAttempts)) ?? false

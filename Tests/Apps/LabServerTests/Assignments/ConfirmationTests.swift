@@ -38,12 +38,11 @@ struct ConfirmationTests {
         #expect(try lab.grade() == "0 of 8")
     }
 
-    @Test func moreExamTime() async throws {
+    @Test func aRetakeWhileTheClockRuns() async throws {
         try lab.assign(.exam)
         try await lab.send(["do": "start"])
         try await lab.insert()
-        try lab.age(by: 1_800)
-        try await change("Add minutes", on: lab.gradePath, ["minutes": "5"])
+        try await change("Allow a retake", on: lab.gradePath, ["due": "2098-01-01T00:00"])
         #expect(try lab.grade() == "6 of 8")
     }
 

@@ -23,7 +23,9 @@ struct DecisionTests {
         try lab.assign(.exam)
         #expect(try await lab.save(page, at: path, ["lab": "sample/shop"]).status == 303)
         #expect(try site.schedule.labs == ["sample/shop", AssignedLab.id] && lab.rules?.isExam == true)
-        #expect(try await lab.save(page, at: path, ["due-\(AssignedLab.id)": "2098-01-01T00:00"]).status == 409)
+        let rules = try lab.rules
+        try await lab.save(page, at: path, ["due-\(AssignedLab.id)": "2098-01-01T00:00"])
+        #expect(try lab.rules == rules)
     }
 
     @Test func staleRulesSaveOnlyWhatWasEdited() async throws {

@@ -3,7 +3,6 @@ import Foundation
 import Grading
 import LabFormat
 import LabHosting
-import SQLDatabase
 import Storage
 import StoreTestSupport
 import Testing
@@ -40,7 +39,7 @@ struct WrittenPointsTests {
 
     private func learnersPages() async throws -> [String] {
         var pages: [String] = []
-        for path in ["/", "/courses/vaults", AssignedLab.path + "/assignment", AssignedLab.path + "/finish"] {
+        for path in ["/", lab.examPath] {
             pages.append(try await site.get(path, as: lab.learner).body)
         }
         return pages
@@ -48,8 +47,9 @@ struct WrittenPointsTests {
 
     @Test func learnersAndThePlatformGetThePointsWhenTheyAreReleased() async throws {
         try await sit()
+        try lab.endExamTime()
         let before: [String] = try await learnersPages()
-        #expect(before[0].contains("Grade so far: 6 of 12") && before[2].contains("not released yet"))
+        #expect(before[0].contains("Grade so far: 6 of 12") && before[1].contains("not released yet"))
         let platform = try ModelledPlatform(.canvas, for: site.classID, lab: AssignedLab.id, on: site.site, seed: 1)
         try await gradeAnswer()
         #expect(try await learnersPages() == before)
@@ -65,7 +65,7 @@ struct WrittenPointsTests {
         #expect(question.body.contains("has not closed for everybody"))
         #expect(try await site.confirm(question).status == 303)
         let after: [String] = try await learnersPages()
-        #expect(after.allSatisfy { $0.contains("9.25") } && after[2].contains("Say why."))
+        #expect(after.allSatisfy { $0.contains("9.25") } && after[1].contains("Say why."))
         #expect(try platform.deliveredPoints(of: lab.learner.person.id) == [9.25])
         #expect(try await !site.get(questions).body.contains("Not released"))
 
@@ -91,9 +91,7 @@ struct WrittenPointsTests {
         #expect(!during.contains("No grade changes."))
         #expect(try await site.post(questions, ["do": "release"]).body.contains("1 written answer is not graded yet"))
         try await gradeAnswer()
-        try site.classes.progress.write {
-            try $0.execute(sql: "UPDATE class_attempt SET origin = 'regular', is_accepted = TRUE")
-        }
+        try lab.endExamTime()
         let after = try await question()
         #expect(!after.body.contains("sitting") && !after.body.contains("without a grade"))
         #expect(after.body.contains("are not released"))
@@ -101,6 +99,7 @@ struct WrittenPointsTests {
     }
 
     @Test func everyMaximumIncludesTheWrittenPoints() async throws {
+        try lab.assign(.homework)
         try await sit()
         let review = site.path("people/\(lab.learner.id)/labs/\(AssignedLab.id)")
         for page in try await [

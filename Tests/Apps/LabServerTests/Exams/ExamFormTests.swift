@@ -67,7 +67,7 @@ struct ExamFormTests {
         try await midterm.start()
         try await midterm.insert(in: "own/first")
         try midterm.pass(minutes: 61)
-        try await midterm.confirm(site.post(midterm.room + "/rules", ["do": "delete"]))
+        try await midterm.confirm(site.post(midterm.room + "/rules", ["do": "delete"]), with: "Delete")
         #expect(try midterm.grades().labs.isEmpty)
         try await midterm.save([:], at: site.path("new-exam"))
         try await midterm.start()
@@ -131,7 +131,7 @@ struct ExamFormTests {
         let merge = [("do", "merge"), ("into", midterm.learner.id)]
         #expect(try await site.post(site.path(of: second), fields: merge).body.contains("Whose attempt counts?"))
         try await midterm.confirm(
-            site.post(site.path(of: second), fields: merge + [("counts-\(midterm.exam.id)", second.id)]))
+            site.post(site.path(of: second), fields: merge + [("counts-\(midterm.exam.id)", second.id)]), with: "Merge")
         #expect(try midterm.grade() == "30 of 50")
     }
 }

@@ -75,13 +75,13 @@ struct ExamRoomTests {
     @Test func aRunningExamLinksToAnotherThatIsOpen() async throws {
         let first = try midterm.path
         try await midterm.save(
-            labs: ["scale-out/overview"], ["title": "Second", "opens": "2021-01-01T00:00"], at: site.path("new-exam"))
+            labs: ["sample/two"], ["title": "Second", "opens": "2021-01-01T00:00"], at: site.path("new-exam"))
         try await midterm.start()
         let second = try #require(
             try await site.get(first, as: midterm.learner).body.firstMatch(of: /href="([^"]*)"><bdi>Second/)
         ).1
         #expect(try await site.post(String(second), [:], as: midterm.learner).status == 303)
-        for lab in ["own/first", "scale-out/overview"] {
+        for lab in ["own/first", "sample/two"] {
             #expect(try await site.get("/labs/\(lab)", as: midterm.learner).status == 200)
         }
     }

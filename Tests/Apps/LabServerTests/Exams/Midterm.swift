@@ -19,9 +19,11 @@ final class Midterm {
     let learner: ManagedSite.User
     let assistant: ManagedSite.User
 
-    init(labs: [String] = Midterm.labs, _ changes: [String: String] = [:]) async throws {
+    init(labs: [String] = Midterm.labs, _ changes: [String: String] = [:], listsShippedLabs: Bool = false) async throws
+    {
         site = try ManagedSite(
-            files: Dictionary(uniqueKeysWithValues: Self.labs.map { ("\($0).md", AssignedLab.text) }))
+            files: Dictionary(uniqueKeysWithValues: Self.labs.map { ("\($0).md", AssignedLab.text) }),
+            listsShippedLabs: listsShippedLabs)
         try site.classes.changeSchedule(of: site.classID) { $0.assignments = [:] }
         learner = try site.add("Learner 07")
         assistant = try site.add("Assistant", as: .assistant)
@@ -50,8 +52,8 @@ final class Midterm {
         return try await site.post(path ?? "\(room)/rules", fields: fields + [("do", "save"), ("preview", "1")])
     }
 
-    func confirm(_ question: Site.Answer) async throws {
-        try await site.site.confirm(question, headers: site.instructor.headers)
+    func confirm(_ question: Site.Answer, with button: String = "Save") async throws {
+        try await site.site.confirm(question, with: button, headers: site.instructor.headers)
     }
 
     @discardableResult

@@ -1,4 +1,5 @@
 import Classroom
+import HTTPTypes
 import LabHosting
 import LabLibrary
 import Storage
@@ -64,7 +65,10 @@ extension RandomTerm {
                     ("/labs/\(Self.lab)/assignment?class=\(labClass.id)", member.headers, released),
                 ]
                 for (page, headers, expected) in pages {
-                    let answer = try await site.get(page, headers: headers)
+                    var answer = try await site.get(page, headers: headers)
+                    if let exam = answer.headers[.location] { answer = try await site.get(exam, headers: headers) }
+                    // An exam shows no grade while its clock runs.
+                    if answer.body.contains("Work on the parts") { continue }
                     let shown = answer.text(after: "id=\"grade\"><b>")?.lowercased()
                     try #require(answer.status == 200, comment)
                     try #require(shown ?? "no grade" == expected ?? "no grade", comment)

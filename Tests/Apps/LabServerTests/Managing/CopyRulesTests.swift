@@ -54,7 +54,8 @@ struct CopyRulesTests {
         #expect(rules.maxPoints != 0)
         #expect(try site.classes.packs(in: copy.id).count == 1)
         #expect(try site.classes.labClass(id: copy.id)?.timeZone == "Asia/Tokyo")
-        #expect(try await site.get("/labs/mine/first", as: learner).body.contains("This lab opens on"))
+        #expect(try await [403, 404].contains(site.get("/labs/mine/first", as: learner).status))
+        #expect(try await site.get("/", as: learner).body.contains("1 part. Opens "))
         #expect(try await site.get("/labs/sample/two", as: learner).status == 200)
     }
 
@@ -85,7 +86,7 @@ struct CopyRulesTests {
         let copy = try site.launch("Grace", as: "Instructor", from: "Spring", custom: Self.link).labClass
         try await site.confirm(preview(in: copy), as: teacher)
         var schedule = try site.classes.schedule(of: copy)
-        schedule.setPlatformDue(due + 8 * 86_400, of: "mine/first", now: 0)
+        schedule.setPlatformDue(due + 8 * 86_400, of: schedule.column(of: "mine/first"), now: 0)
         #expect(schedule.deadlines == ["mine/first": due + 8 * 86_400])
     }
 }

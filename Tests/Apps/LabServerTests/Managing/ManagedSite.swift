@@ -29,8 +29,9 @@ final class ManagedSite {
     let instructor: User
 
     /// - Parameter files: More labs and courses.
-    init(files: [String: String] = [:]) throws {
-        site = try Site.withCourses(learner: nil, access: .personalLinks(hostNames: []), adding: files)
+    init(files: [String: String] = [:], listsShippedLabs: Bool = false) throws {
+        site = try Site.withCourses(
+            learner: nil, access: .personalLinks(hostNames: []), adding: files, listsShippedLabs: listsShippedLabs)
         classes = ClassStore(site.host.store)
         classID = try #require(try classes.classes().first).id
         try classes.changeClass(classID) { $0.timeZone = "Europe/Berlin" }

@@ -71,7 +71,8 @@ struct PackUploadTests {
             ```
 
             """
-        let pack = try ManagedSite.pack(["mine/first.md": ManagedSite.lab("Pens") + exercise])
+        let lab = ManagedSite.lab("Pens").replacing("minutes: 5", with: "minutes: 10", maxReplacements: 1)
+        let pack = try ManagedSite.pack(["mine/first.md": lab + exercise])
         #expect(try await managed.upload(pack: pack).body.contains("lists the ids"))
         #expect(try await managed.get(Self.first).status == 404)
     }
