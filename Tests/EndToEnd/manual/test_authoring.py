@@ -6,7 +6,7 @@ import pytest
 from support.paths import ROOT
 
 STEPS = [
-    step for page in sorted([*ROOT.glob("Docs/reference/*.md"), ROOT / "Docs/write/Designs.md"])
+    step for page in sorted(ROOT.glob("Docs/*/*.md"))
     for step in re.findall(r"(?ms)^````markdown good step\n(.*?)^````$", page.read_text())]
 
 

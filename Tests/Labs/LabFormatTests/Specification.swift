@@ -7,9 +7,14 @@ import TestSupport
 struct Specification {
     /// Starts with a whole lab.
     static let formatPage = "Docs/reference/LabFormat.md"
+    static let formatPages: [String] = [
+        formatPage, "Docs/format/Data.md", "Docs/format/Checks.md", "Docs/format/Exercises.md",
+        "Docs/format/Questions.md", "Docs/format/Controls.md", "Docs/format/Constraints.md", "Docs/format/Diagnosis.md",
+        "Docs/format/Pictures.md", "Docs/format/Text.md",
+    ]
     /// Ends with the table of rules.
     static let rulesPage = "Docs/reference/Lint.md"
-    static let manualPages = [formatPage, "Docs/write/Courses.md", rulesPage]
+    static let manualPages = formatPages + ["Docs/write/Courses.md", rulesPage]
     static let fixtures = ["Format", "Markdown", "Images", "DataFiles", "Courses"].map {
         "Tests/Labs/LabFormatTests/Examples/\($0).md"
     }

@@ -41,7 +41,7 @@ struct SpecificationTests {
     }
 
     @Test func everyBlockHasAnExampleInTheManual() {
-        let examples = Self.examples.filter { $0.page == Specification.formatPage }
+        let examples = Self.examples.filter { Specification.formatPages.contains($0.page) }
         let shown = examples.flatMap { example -> [BlockKind] in
             let source = LabSource(path: example.page, bytes: Array(example.text.utf8))
             let fences = MarkdownParser.parse(source, from: 1).filter { $0.kind == .fence }

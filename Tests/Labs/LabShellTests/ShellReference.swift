@@ -83,7 +83,7 @@ extension Shell {
         var text = """
             ## What changes the scenario
 
-            In a lab with a [fixed scenario](LabFormat.md#the-scenario), tasks earn no points while one of these calls by the learner is in
+            In a lab with a [fixed scenario](../format/Constraints.md#the-scenario), tasks earn no points while one of these calls by the learner is in
             effect. All other calls are free. "The lab's" means that the lab's own code has started it for the same subject.
 
             | method | with the option | changes |

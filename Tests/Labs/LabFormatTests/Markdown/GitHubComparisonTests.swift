@@ -18,7 +18,7 @@ struct GitHubComparisonTests {
         #expect(try Self.differences(in: texts).first == nil)
     }
 
-    /// Docs/reference/LabFormat.md lists the known differences.
+    /// Docs/format/Text.md lists the known differences.
     @Test func nearlyAllRandomSyntaxAgrees() throws {
         let texts = Self.seeds.map { seed in
             var generator = MarkdownGenerator(seed: seed)

@@ -5,7 +5,7 @@ import Testing
 
 @Suite struct RiskReferenceTests {
     @Test func theTableOfRisksMatchesTheirDeclaration() throws {
-        let file = Checkout.root.appending(path: "Docs/reference/LabFormat.md")
+        let file = Checkout.root.appending(path: "Docs/format/Constraints.md")
         let page = try String(contentsOf: file, encoding: .utf8)
         let table = try #require(page.firstMatch(of: /\| risk \| holds if \|\n\|---\|---\|\n((?:\|.*\n)*)/)).1
         let rows = RiskKind.allCases.map {
