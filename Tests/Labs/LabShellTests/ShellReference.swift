@@ -70,7 +70,7 @@ extension Shell {
             In a `mongosh` on a host, `process.env` has the exported variables, and `load` reads the host's files.
 
             A container runs while it has a server, and a file is either private or readable by all.
-            [Build a cluster](../learn/Cluster.md#from-a-compose-file) describes how containers start.
+            [The lab format](../format/Data.md#how-containers-start) describes how containers start.
 
             | program | what it does | options |
             |---|---|---|
