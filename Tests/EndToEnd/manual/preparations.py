@@ -28,8 +28,6 @@ def store_work(program: Program) -> None:
 def collect_submissions(program: Program) -> None:
     store_work(program)
     program.output("submit", "--all", "-o", "autumn")
-    original = min((program.folder / "autumn").iterdir()).read_text()
-    (program.folder / "edited.submission").write_text(original.replace("Learner 1", "Learner 4"))
 
 
 def export_orders(program: Program) -> None:
@@ -45,9 +43,6 @@ def write_exam(program: Program) -> None:
 PREPARATIONS: dict[str, Callable[[Program], None]] = {
     "connect/ShardKeys.md": export_orders,
     "operate/Stores.md": store_work,
-    "teach/Classes.md": store_work,
-    "teach/Exams.md": write_exam,
-    "teach/Privacy.md": store_work,
-    "teach/Regrading.md": write_exam,
+   "teach/Regrading.md": write_exam,
     "teach/Verifying.md": collect_submissions,
 }
