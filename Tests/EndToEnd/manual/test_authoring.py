@@ -28,7 +28,7 @@ def test_lint_and_test_find_the_mistakes_of_their_example(followed):
 def test_the_tutorial_builds_a_lab(followed):
     program, statuses = followed("write/FirstLab.md")
     # Only the learner who forgets to move the range fails.
-    assert statuses == [0, 0, 0, 1, 0, 0]
+    assert statuses == [0, 0, 0, 1, 0]
     assert program.output("lint") == ""
     [report] = program.json("test", "shop/orders")
     assert {result["kind"] for result in report["results"]} >= {"output", "exercise", "solution", "wrong", "claim"}

@@ -3,7 +3,7 @@
 
 def test_the_page_builds_a_lab_with_cases(followed):
     program, statuses = followed("write/Cases.md")
-    assert statuses == [1, 0, 0, 0]
+    assert statuses == [1, 0, 0]
 
     [report] = program.json("test", "web/failing", "--junit", "report.xml")
     assert report["cases"] == ["slow-server", "more-load"]
