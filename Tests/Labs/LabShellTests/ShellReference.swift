@@ -70,7 +70,7 @@ extension Shell {
             In a `mongosh` on a host, `process.env` has the exported variables, and `load` reads the host's files.
 
             A container runs while it has a server, and a file is either private or readable by all.
-            [Build a cluster](../learn/Cluster.md#from-a-compose-file) describes how containers start.
+            [The lab format](../format/Data.md#how-containers-start) describes how containers start.
 
             | program | what it does | options |
             |---|---|---|
@@ -83,7 +83,7 @@ extension Shell {
         var text = """
             ## What changes the scenario
 
-            In a lab with a [fixed scenario](LabFormat.md#the-scenario), tasks earn no points while one of these calls by the learner is in
+            In a lab with a [fixed scenario](../format/Constraints.md#the-scenario), tasks earn no points while one of these calls by the learner is in
             effect. All other calls are free. "The lab's" means that the lab's own code has started it for the same subject.
 
             | method | with the option | changes |
