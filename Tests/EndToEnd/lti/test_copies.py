@@ -10,7 +10,7 @@ from .test_terms import field_value
 
 def test_exam_in_a_copied_course(world, kind, browser, screenshot):
     """Learners wait until the instructor has copied the earlier rules."""
-    lesson, problems = Class(world, kind()), []
+    lesson, problems = Class(world, kind(), world.own_server()), []
     lesson.instructor.wait_until_idle()
     dates = {"opens": field_value(-366), "due": field_value(-362)}
     form = {"do": "save", "confirmed": 1, "title": "Final", "lab": LAB, "minutes": 90}

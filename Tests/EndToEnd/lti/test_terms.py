@@ -31,12 +31,16 @@ def test_repeated_course(world):
     assert lesson.column.grade(learner.user) == 25
 
 
-def test_a_launch_names_its_class_and_asks_for_the_start_code(world):
+def test_a_launch_names_its_class(world):
     lesson = Class(world, Moodle())
     user = lesson.learner().user
     copy = lesson.platform.add_course("Next term", copy_of=lesson.course)
     assert re.search('id="deadline"[^>]*><bdi>Next term', Visitor(lesson.platform, copy.links[0], copy.enrol(user)).page.source)
 
+
+def test_a_launch_asks_for_the_start_code(world):
+    # An exam locks its lab in all classes of a server.
+    lesson = Class(world, Moodle(), world.own_server())
     # The first grading stores the lab's maximum, which would make a form that is sent meanwhile stale.
     lesson.instructor.wait_until_idle()
     exam = {"do": "save", "title": "Final", "opens": field_value(-2), "due": field_value(2), "minutes": 60, "start-code": "on"}
@@ -103,8 +107,7 @@ def test_regrade(world, browser, screenshot):
 
 def test_exam(world, browser, screenshot):
     """An instructor creates an exam, a learner takes it, and an overridden grade reaches the platform."""
-    lesson, problems = Class(world, Moodle()), []
-    Class(world, Canvas()).learner()
+    lesson, problems = Class(world, Moodle(), world.own_server()), []
     teacher, learner = (browser.person(lesson.server.url, width=1366, height=768) for _ in range(2))
     user = lesson.course.enrol("Learner 07")
 
