@@ -1,7 +1,10 @@
 """`verify` writes no grade that it doubts, and doubts no honest work."""
 
 import csv
+import hashlib
 import io
+import json
+import re
 import shutil
 import sqlite3
 import tarfile
@@ -109,8 +112,13 @@ def test_an_older_edition_than_the_class_has_waits_for_a_decision(program):
     shutil.copy(RELEASED / "0.2.0/bo-chen-scale-out-overview.submission", program.folder / "bo.submission")
     for name in ("Ann", "Cy"):
         hand_in(program, name, f"{name}.submission", lab=lab, lines=[":solution run", ":check"])
-    assert grades(program, "bo.submission", "Ann.submission")[0] == 0
     files = ["bo.submission", "Ann.submission", "Cy.submission"]
+    assert grades(program, *files)[0] == 0, "Work from before the upgrade is honest."
+    file = program.folder / "Ann.submission"
+    *lines, seal = file.read_text().splitlines(keepends=True)
+    body = re.sub(r'"clock":\d+', '"clock":1000000000', "".join(lines))
+    file.write_text(body + json.dumps(json.loads(seal) | {"digest": hashlib.sha256(body.encode()).hexdigest()}) + "\n")
+    assert grades(program, "bo.submission", "Ann.submission")[0] == 0
     code, cells, remarks = grades(program, *files)
     assert (code, sorted(cells)) == (1, ["Ann", "Cy"])
     assert "--accept bo.submission" in remarks

@@ -48,10 +48,12 @@ extension VerifiedBatch {
         for files in Dictionary(grouping: submitted, by: { results[$0].lab }).values {
             let editions = Dictionary(grouping: files) { results[$0].gradedBy }.values
             guard let usual = editions.first(where: { $0.count * 2 > files.count }),
-                let oldest = usual.compactMap({ results[$0].verification.behaviour }).min()
+                let oldest = usual.compactMap({ results[$0].verification.behaviour }).min(),
+                let upgrade = usual.compactMap({ results[$0].verification.activity?.began }).min()
             else { continue }
             for index in files where results[index].verification.behaviour ?? oldest < oldest {
-                doubt(index, because: "Most files for this lab are from a later release, with another edition of it.")
+                guard results[index].verification.activity?.began ?? .min > upgrade else { continue }
+                doubt(index, because: "It was begun in an older edition, when most files had that of a later release.")
             }
         }
     }
