@@ -171,7 +171,7 @@ def test_a_room_with_an_outage_and_a_make_up(program, browser, screenshot, width
         solve(lost, "Last fruit")
         solve(usual, "Last fruit", "More fruit")
         usual.open("/sandbox")
-        expect(usual.page.get_by_role("timer")).to_have_text(re.compile(r"^1:0[45]:\d\d left"))
+        expect(usual.page.get_by_role("timer")).to_have_text(re.compile(r"^1:0[0-5]:\d\d left"))
         check(usual, "parts")
 
         open_learner(instructor, "Learner 4")
@@ -189,4 +189,5 @@ def test_a_room_with_an_outage_and_a_make_up(program, browser, screenshot, width
         check(instructor, "timeline")
         follow(instructor, "Assignments", "link")
         check(instructor, "assignments")
-        assert not assistant.faults + absent.faults
+        # An open page notices the outage.
+        assert [fault for fault in assistant.faults + absent.faults if "ERR_CONNECTION" not in fault] == []

@@ -301,14 +301,11 @@ def test_unfinished_attempts_continue(program, store, server, folder):
     assert [(row["points"], row["passed"], row["inputs"]) for row in after] == expected
 
 
-def start_exams(server, folder):
+def start_exam(learner, entry):
     """A replaced start code is refused, and the current one starts the exam."""
-    for entry in recorded(folder, "codes.json") if (folder / "codes.json").exists() else []:
-        if "learner" in entry:
-            learner = signed_in(server, folder, entry["learner"])
-            exam = learner.request("GET", f"/labs/{entry['lab']}", status=303).headers["Location"]
-            learner.post(exam, {"start-code": entry["replaced"]}, 403)
-            learner.post(exam, {"start-code": entry["code"]})
+    exam = learner.request("GET", f"/labs/{entry['lab']}", status=303).headers["Location"]
+    learner.post(exam, {"start-code": entry["replaced"]}, 403)
+    learner.post(exam, {"start-code": entry["code"]})
 
 
 def test_exams_keep_their_start_codes(server, folder, codes):
@@ -326,10 +323,14 @@ def test_written_answers_and_their_comments_remain(server, folder, written):
 
 
 def test_drafts_remain_and_further_inputs_earn_the_same_points(program, store, server, folder, unfinished):
-    start_exams(server, folder)
+    codes = recorded(folder, "codes.json") if (folder / "codes.json").exists() else []
+    exams = {(entry["learner"], entry["lab"]): entry for entry in codes if "learner" in entry}
     expected = {}
-    for entry in unfinished:
+    # Exams come last, because a running one closes all other labs.
+    for entry in sorted(unfinished, key=lambda entry: (entry["learner"], entry["lab"]) in exams):
         learner, path = signed_in(server, folder, entry["learner"]), f"/labs/{entry['lab']}"
+        if exam := exams.pop((entry["learner"], entry["lab"]), None):
+            start_exam(learner, exam)
         if "draft" in entry:
             assert entry["draft"] in html.unescape(learner.get(path))
         if "inputs" in entry:
