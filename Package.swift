@@ -193,7 +193,7 @@ let package = Package(
         labs.cModule("CBundle", ["CEmbeddedLabs", "CBuildInfo"]),
         labs.cModule("CEmbeddedLabs", exclude: ["released"]),
         labs.tests("ShellSyntaxTests", ["ShellSyntax"]),
-        labs.tests("LabShellTests", ["LabShell"]),
+        labs.tests("LabShellTests", ["LabShell"], fixtures: ["Results.md"]),
         labs.tests("DataFilesTests", ["DataFiles", "SimKernel"]),
         labs.tests("LabFormatTests", ["LabFormat"], fixtures: ["Examples"]),
         labs.tests("LabEngineTests", ["LabEngine"]),

@@ -47,7 +47,7 @@ struct NamespacePage {
         }.joined()
     }
 
-    var text: String {
+    func text(with results: ResultsPage) -> String {
         var text = "# \(tables.count == 1 ? tables[0].title : "Shell: " + name)\n\n"
         for table in tables {
             if tables.count > 1 { text += "## \(table.name)\n\n" }
@@ -58,6 +58,7 @@ struct NamespacePage {
             for method in table.methods {
                 text += tables.count == 1 ? "## \(method.name)\n\n" : "### \(table.name).\(method.name)\n\n"
                 text += body(of: method, prefix: prefix)
+                text += results.section(of: table.name == "global" ? method.name : "\(table.name).\(method.name)")
             }
         }
         if !shared.isEmpty {

@@ -6,7 +6,9 @@ import Testing
 @Suite struct ReferenceTests {
     /// With SHARDLAB_WRITE_DOCS=1 it writes the pages instead.
     @Test func theShellReferenceMatchesTheMethodTables() throws {
-        let pages = [("reference/Shell", Shell.reference())] + NamespacePage.all.map { ("shell/\($0.name)", $0.text) }
+        let results = try ResultsPage()
+        let namespaces = NamespacePage.all.map { ("shell/\($0.name)", $0.text(with: results)) }
+        let pages = [("reference/Shell", Shell.reference())] + namespaces
         for (path, text) in pages {
             let file = Checkout.root.appending(path: "Docs/\(path).md")
             if ProcessInfo.processInfo.environment["SHARDLAB_WRITE_DOCS"] == "1" {

@@ -6,9 +6,8 @@ import Testing
 
 @Suite struct ResultReferenceTests {
     @Test func thePageHasTheResultOfEveryOwnMethod() throws {
-        let file = Checkout.root.appending(path: "Docs/reference/Results.md")
-        let page = try ResultsPage(String(contentsOf: file, encoding: .utf8))
-        try Golden.expect(page.text, in: file)
+        let page = try ResultsPage()
+        try Golden.expect(page.text, in: Checkout.root.appending(path: ResultsPage.path))
         try Golden.expect(
             page.swiftSource,
             in: Checkout.root.appending(path: "Sources/Labs/LabShell/Help/ResultFields+Recorded.swift"))

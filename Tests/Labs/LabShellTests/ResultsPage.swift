@@ -1,14 +1,18 @@
 import BSON
+import Foundation
 import LabSandbox
+import TestSupport
 import Testing
 
 @testable import LabShell
 
-/// Runs the examples of Docs/reference/Results.md, and writes their results below them.
+/// Runs the examples of Results.md, and writes their results below them.
 ///
 /// Each section starts in a new sandbox. A `js` block prepares it, a `text` block has one call after each `>`, and a
 /// table lists the fields that the examples do not show.
 struct ResultsPage {
+    static let path: String = "Tests/Labs/LabShellTests/Results.md"
+
     private(set) var text = ""
     /// By method, in the order of the results.
     private(set) var paths: [String: [String]] = [:]
@@ -16,8 +20,11 @@ struct ResultsPage {
     /// The first method of each shape of result.
     private var shapes: [String: String] = [:]
     private var declaredPaths: [String: [String]] = [:]
+    /// By method: its calls, each followed by its result.
+    private var examples: [String: String] = [:]
 
-    init(_ source: String) throws {
+    init() throws {
+        let source = try String(contentsOf: Checkout.root.appending(path: Self.path), encoding: .utf8)
         let lines = source.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
         for row in lines where row.hasPrefix("| `") {
             let cells = row.split(separator: "|").map { $0.matches(of: /`([^`]+)`/).map { String($0.1) } }
@@ -42,7 +49,12 @@ struct ResultsPage {
                 _ = try value(of: block.joined(separator: "\n"))
                 output += block
             } else {
-                for call in block where call.hasPrefix("> ") { output += [call, try result(of: call.dropFirst(2))] }
+                for call in block where call.hasPrefix("> ") {
+                    let reply = try result(of: call.dropFirst(2))
+                    let method = String(call.dropFirst(2).prefix { $0 != "(" })
+                    output += [call, reply]
+                    examples[method, default: ""] += "\(call)\n\(reply)\n"
+                }
             }
         }
         text = output.joined(separator: "\n")
@@ -51,13 +63,21 @@ struct ResultsPage {
         }
     }
 
+    /// What a page of Docs/shell says about a method's result. Empty if the method has no example.
+    func section(of method: String) -> String {
+        guard let example = examples[method] else { return "" }
+        let others = declaredPaths[method, default: []].map { "`\($0)`" }.joined(separator: ", ")
+        let note = others.isEmpty ? "" : "Other fields: \(others).\n\n"
+        return "It returns, for example:\n\n```text\n\(example)```\n\n\(note)"
+    }
+
     /// The source of `ResultFields.recorded`.
     var swiftSource: String {
         let entries = paths.filter { !$0.value.isEmpty }.sorted { $0.key < $1.key }.map { method, paths in
             ResultText.filled([method] + paths, separator: "", indent: String(repeating: " ", count: 8))
         }
         return """
-            // Written by `make record`, from Docs/reference/Results.md.
+            // Written by `make record`, from Tests/Labs/LabShellTests/Results.md.
             extension ResultFields {
                 static let recorded = \"""
             \(entries.joined(separator: ";\n"))

@@ -47,7 +47,8 @@ extension Shell {
         return text
     }
 
-    private static let resultsNote = "[What methods return](Results.md) shows a result of each of these methods.\n\n"
+    private static let resultsNote =
+        "These pages show each method's result. `...` shortens lists and strings, and `*` stands for keys that vary.\n\n"
 
     private static var commandLineSection: String {
         let rows = HostHelp.programs.map { program in

@@ -235,8 +235,9 @@ import Testing
 
     /// Help and the reference show every option that a method accepts: an undeclared one is refused, and reading one in
     /// code is an assertion failure.
-    @Test func everyPlatformMethodIsExplainedWithItsOptions() {
-        let reference = NamespacePage.sandbox.map(\.text).joined()
+    @Test func everyPlatformMethodIsExplainedWithItsOptions() throws {
+        let results = try ResultsPage()
+        let reference = NamespacePage.sandbox.map { $0.text(with: results) }.joined()
         var bench = Bench()
         for namespace in Platform.namespaces {
             let members = Set(Shell.vocabulary.members(of: namespace.name))

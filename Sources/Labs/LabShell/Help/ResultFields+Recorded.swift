@@ -1,4 +1,4 @@
-// Written by `make record`, from Docs/reference/Results.md.
+// Written by `make record`, from Tests/Labs/LabShellTests/Results.md.
 extension ResultFields {
     static let recorded = """
         alerts.add name metric over window for severity state since alerts under aggregate percentile;

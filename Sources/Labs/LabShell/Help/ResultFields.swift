@@ -1,4 +1,4 @@
-/// The fields of the documents that the sandbox's own methods return, as Docs/reference/Results.md shows them.
+/// The fields of the documents that the sandbox's own methods return, as the pages in Docs/shell show them.
 ///
 /// A field is named by its path, in which arrays do not count, as in `files.ns`. A `*` stands for the keys of a map.
 enum ResultFields {
