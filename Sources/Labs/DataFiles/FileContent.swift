@@ -43,20 +43,12 @@ package final class FileContent: Sendable {
 
     /// Decodes and hashes the bytes of a file.
     package static func decoding(_ bytes: [UInt8]) throws(DataProblem) -> FileContent {
-        let decoded: (text: [UInt8], isWindows1252: Bool)
+        let text: [UInt8]
         do {
-            decoded = try TextDecoding.decoded(bytes)
+            text = TextDecoding.normalizingLineEndings(try TextDecoding.utf8(of: bytes))
         } catch {
             throw DataProblem(error)
         }
-        if decoded.isWindows1252, let offset = Windows1252.firstImplausibleByte(in: bytes) {
-            let before = TextDecoding.normalizingLineEndings(Array(bytes[..<offset]))
-            throw DataProblem(
-                line: before.count { $0 == ASCII.lineFeed } + 1,
-                "The encoding of the file is not UTF-8, UTF-16 or Windows-1252",
-                "Save it as UTF-8; in Excel, choose the file type \"CSV UTF-8\"")
-        }
-        let text = TextDecoding.normalizingLineEndings(decoded.text)
         return shared(text: text, hash: hash(of: text))
     }
 
@@ -98,6 +90,7 @@ extension DataProblem {
         switch failure {
         case .workbook: self = .workbook
         case .markup: self.init("This is a web page or XML", "Export the data as CSV or JSON")
+        case .otherEncoding(let line): self.init(line: line, "The file is not encoded as UTF-8", TextDecoding.remedy)
         case .binary:
             self.init(
                 "This is not a text file: it contains NUL bytes", "Export the data as CSV or JSON, encoded as UTF-8")

@@ -112,7 +112,7 @@ extension CommandLineTests {
                 "other letter case": Data(text.replacing("Student,ID,SIS", with: "student,id,sis").utf8),
                 "byte order mark": Data([0xEF, 0xBB, 0xBF] + Array(text.utf8)),
                 "Windows": Data(text.replacing("\n", with: "\r\n").replacing("A\r\nand", with: "A\nand").utf8),
-                "UTF-16": text.data(using: .utf16), "Windows-1252": text.data(using: .windowsCP1252),
+                "UTF-16": text.data(using: .utf16),
                 "semicolons": Data(semicolons.utf8), "title": Data("Autumn, all groups\n\n\(text)".utf8),
                 "tabs": Data(semicolons.replacing(";", with: "\t").utf8),
                 "separator": Data("sep=;\n\(semicolons)".utf8),

@@ -1,3 +1,4 @@
+import SystemIO
 import Testing
 
 @testable import Grading
@@ -5,6 +6,14 @@ import Testing
 @Suite("Rosters are read in any language and with any of Moodle's separators")
 struct RosterTests {
     private func roster(_ text: String) throws -> Roster { try Roster(bytes: Array(text.utf8), name: "list.csv") }
+
+    /// Ayşe in Windows-1254, and Łukasz in Windows-1250.
+    @Test(arguments: [[0x41, 0x79, 0xFE, 0x65], [0xA3, 0x75, 0x6B, 0x61, 0x73, 0x7A]] as [[UInt8]])
+    func aWindowsEncodingIsRefused(name: [UInt8]) {
+        let file: [UInt8] = Array("Student;ID;Section\r\n".utf8) + name + Array(";17;A\r\n".utf8)
+        let error = #expect(throws: PlainError.self) { try Roster(bytes: file, name: "list.csv") }
+        #expect(error?.message.hasPrefix("list.csv: line 2 is not encoded as UTF-8. Save it as UTF-8") == true)
+    }
 
     private func plan(_ text: String, _ choices: ImportChoices = ImportChoices()) throws -> ImportPlan {
         let row = Gradebook.Row(id: "1", name: "Bo Chen", scores: ["t/base": .init(points: 2, of: 3)])

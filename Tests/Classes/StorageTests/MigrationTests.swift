@@ -61,6 +61,20 @@ final class MigrationTests {
         #expect(try rows("SELECT id FROM pack WHERE NOT is_legacy").isEmpty)
     }
 
+    @Test("A roster in Windows-1252 is converted to UTF-8")
+    func roster() throws {
+        try released("0.13.0").write(to: file)
+        let stored = Data(Array("Student,ID,Section\r\nM".utf8) + [0xFC, 0x8F] + Array("ller,1,A".utf8))
+        try DatabaseQueue(path: file.path).write { db in
+            try db.execute(
+                sql: "INSERT INTO roster (class, file_name, content, uploaded) SELECT id, 'a.csv', ?, 1 FROM class",
+                arguments: [stored])
+        }
+        _ = try DataStore(folder: folder)
+        let contents: [Data] = try rows("SELECT DISTINCT content FROM roster").map { $0[0] }
+        #expect(contents == [Data("Student,ID,Section\r\nMü\u{8F}ller,1,A".utf8)])
+    }
+
     @Test("Links still work, and their tokens are no longer in the folder")
     func links() throws {
         let links = try releasedLinks()

@@ -111,7 +111,7 @@ def test_stops_a_command_that_never_ends(author):
     assert "Ran 1 of 2" in author.convert(block("js", "while (true) {}", INSERT))
 
 
-@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "cp1252"])
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
 def test_windows_files(author, encoding):
     assert "Ran 1 of 1" in author.convert(NOTES.replace("\n", "\r\n").encode(encoding))
     assert "A café keeps cats.\n" in author.read()

@@ -16,13 +16,17 @@ struct CSVLayoutTests {
         let bigEndian: [UInt8] = utf16.flatMap { [UInt8($0 >> 8), UInt8($0 & 0xFF)] }
         let texts: [String] = ["\u{FEFF}" + Self.plain] + ["\r\n", "\r"].map { Self.plain.replacing("\n", with: $0) }
         var files: [[UInt8]] = texts.map { Array($0.utf8) }
-        files += [[0xFF, 0xFE] + littleEndian, [0xFE, 0xFF] + bigEndian, littleEndian, utf16.map { UInt8($0) }]
+        files += [[0xFF, 0xFE] + littleEndian, [0xFE, 0xFF] + bigEndian]
         let hash = try FileContent.decoding(Array(Self.plain.utf8)).hash
         for file in files {
             #expect(read(file) == Self.documents)
             #expect(try FileContent.decoding(file).hash == hash)
         }
-        #expect(read(Array("a\n".utf8) + [0x80, 0x93]) == "a='€“'")
+        #expect(read(littleEndian).contains("encoded as UTF-8"))
+        for file in files + [littleEndian, bigEndian, utf16.map { UInt8($0) }] {
+            #expect(try FileContent.decoding(TextDecoding.convertingLegacy(file)).hash == hash)
+        }
+        #expect(read(TextDecoding.convertingLegacy(Array("a\n".utf8) + [0x80, 0x93, 0x8F])) == "a='€“\u{8F}'")
     }
 
     private static let layouts: [String] = [
@@ -84,10 +88,26 @@ struct CSVLayoutTests {
         #expect(read(text).contains(message))
     }
 
-    @Test("Text in another legacy encoding is rejected instead of garbled")
-    func otherEncodings() {
-        let words: [[UInt8]] = [[0xCC, 0xEE, 0xF1, 0xEA, 0xE2, 0xE0], [0x4D, 0x61, 0x8A], [0xC3, 0xA4, 0x20, 0xE4]]
-        for word in words { #expect(read(Array("city\r\n".utf8) + word).hasPrefix("2: The encoding of the file")) }
+    /// Ayşe in Windows-1254, Wąs in Windows-1250, Köln in Windows-1252, Москва in Windows-1251, Maä in Mac OS Roman,
+    /// and a file that is partly in UTF-8.
+    private static let otherEncodings: [[UInt8]] = [
+        [0x41, 0x79, 0xFE, 0x65], [0x57, 0xB9, 0x73], [0x4B, 0xF6, 0x6C, 0x6E], [0xCC, 0xEE, 0xF1, 0xEA, 0xE2, 0xE0],
+        [0x4D, 0x61, 0x8A], [0xC3, 0xA4, 0x20, 0xE4],
+    ]
+
+    @Test("Text in another encoding is rejected instead of garbled", arguments: otherEncodings)
+    func otherEncoding(_ word: [UInt8]) {
+        let file: [UInt8] = Array("id;name\r\n1;Ann\r\n2;".utf8) + word + Array("\r\n".utf8)
+        #expect(read(file) == "3: The file is not encoded as UTF-8. \(TextDecoding.remedy)")
+    }
+
+    @Test("Excel's \"CSV UTF-8\" and \"Unicode Text\" keep Turkish and Polish names, below a title and with dates")
+    func unicodeExports() {
+        let text = "\u{FEFF}Liste;\r\n;\r\nname;born\r\nAyşe;24.03.2001\r\nŁukasz Wąs;01.12.2000\r\n"
+        let unicodeText: [UInt8] = text.replacing(";", with: "\t").utf16.flatMap { [UInt8($0 & 0xFF), UInt8($0 >> 8)] }
+        let expected = "name='Ayşe' born=2001-03-24T00:00:00Z | name='Łukasz Wąs' born=2000-12-01T00:00:00Z"
+        #expect(read(text) == expected)
+        #expect(read(unicodeText) == expected)
     }
 
     @Test("`header` and `separator` override what is detected")

@@ -31,7 +31,6 @@ struct ImageFileTests {
             (Sample.jpeg(exif: Sample.exif(orientation: 5, isLittleEndian: true)), "jpg 480x640"),
             (Sample.svg(prolog: Self.doctype), "svg 40x20"),
             (Self.utf16, "svg 40x20"),
-            (Sample.svg("<text>?</text>").map { $0 == 0x3F ? 0xE4 : $0 }, "svg 40x20"),
             (Sample.svg(size: "width='72pt' height='25.4mm' viewBox='0 0 1 1'"), "svg 96x96"),
             (Sample.svg(size: "width='100%' viewBox='-8,-8,300.4,1e2'"), "svg 300x100"),
             (Sample.svg(size: "height='50px' viewBox='0 0 40 20'"), "svg 100x50"),
@@ -44,6 +43,7 @@ struct ImageFileTests {
         let attributes = (0...200).map { "a\($0)=''" }.joined(separator: " ")
         let cases: [([UInt8], String)] = [
             ([], "is empty"),
+            (Sample.svg("<text>?</text>").map { $0 == 0x3F ? 0xE4 : $0 }, "is not encoded as UTF-8"),
             (Array("RIFF0000WEBPVP8 ".utf8), "is a WebP image"),
             (Array("<!DOCTYPE html><html lang=en>".utf8), "is an HTML page"),
             (Array("id,name\n1,tea\n".utf8), "is not a supported image"),

@@ -1,3 +1,4 @@
+import DataFiles
 import Foundation
 import LabEngine
 import LabFormat
@@ -53,6 +54,17 @@ struct LegacyEditionTests {
         let texts = try texts(in: LabsFolder(name: "labs", files: ["shop/orders.md": Array(Self.text(head: key).utf8)]))
         #expect(try sessionAfterDeleting(in: texts).points == 0)
         #expect(try texts.edition?.logic == self.texts(in: pack(isLegacy: false).folder).edition?.logic)
+    }
+
+    @Test func onlyTheFilesOfALegacyEditionMayBeInWindows1252() throws {
+        let files: [String: [UInt8]] = [
+            "shop/orders.md": Array(Self.text(head: "data: [{ file: towns.csv, into: shop.towns }]").utf8),
+            "shop/towns.csv": Array("town\r\nK".utf8) + [0xF6] + Array("ln\r\n".utf8),
+        ]
+        let old = try texts(in: LabsFolder(name: "labs", files: files, isLegacy: true))
+        #expect(old.files.map { $0.content?.text } == [Array("town\nKöln\n".utf8)])
+        let new = try texts(in: LabsFolder(name: "labs", files: files))
+        #expect(new.files.first?.problem?.message.hasSuffix("not encoded as UTF-8") == true)
     }
 
     @Test func anInstalledPackKeepsTheRulesOfItsFormat() throws {

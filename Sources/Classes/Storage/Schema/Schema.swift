@@ -35,6 +35,7 @@ enum Schema {
             name: "one set of rules",
             sql: [verifications, legacyEditions, temporaryLinks, movedClosings].joined(separator: "\n")),
         Migration(name: "assigned labs and exams", sql: assignedLabs + "\n" + exams, backfill: keepAccessToLabs),
+        Migration(name: "rosters in Unicode", sql: "", backfill: convertRosters),
     ]
 }
 

@@ -1,6 +1,8 @@
-import Glibc
+import Foundation
 
-/// Decodes a text file in any encoding that spreadsheets, editors and learning platforms write.
+/// Decodes a text file in UTF-8, or in UTF-16 with a byte order mark.
+///
+/// No other encoding is guessed: the same bytes are `Ayşe` in Turkish Windows, and `Ayþe` in Western Europe.
 package enum TextDecoding {
     package enum Failure: Error, Sendable, Hashable {
         /// A zip archive or an Office document.
@@ -8,19 +10,24 @@ package enum TextDecoding {
         /// HTML or XML.
         case markup
         case binary
+        /// The line is the first that is not UTF-8.
+        case otherEncoding(line: Int)
     }
 
-    /// The text as UTF-8 without a byte order mark. Anything but UTF-8 and UTF-16 is read as Windows-1252.
+    package static let remedy: String = "Save it as UTF-8; in Excel, choose the file type \"CSV UTF-8\""
+
+    /// The text without a byte order mark; nil if it has another encoding.
+    package static func text(of bytes: [UInt8]) -> String? {
+        let isUTF16 = bytes.starts(with: [0xFF, 0xFE]) || bytes.starts(with: [0xFE, 0xFF])
+        return String(bytes: bytes, encoding: isUTF16 ? .utf16 : .utf8)
+    }
+
+    /// The text of a table, a script or a similar plain file.
     package static func utf8(of bytes: [UInt8]) throws(Failure) -> [UInt8] {
-        try decoded(bytes).text
-    }
-
-    static func decoded(_ bytes: [UInt8]) throws(Failure) -> (text: [UInt8], isWindows1252: Bool) {
         let workbooks: [[UInt8]] = [Array("PK\u{3}\u{4}".utf8), [0xD0, 0xCF, 0x11, 0xE0]]
         if workbooks.contains(where: bytes.starts) { throw .workbook }
-        let unicode = utf16(bytes) ?? (String(validating: bytes, as: UTF8.self) == nil ? nil : bytes)
-        var text = unicode ?? Windows1252.utf8(of: bytes)
-        if text.starts(with: byteOrderMark) { text.removeFirst(byteOrderMark.count) }
+        let decoded = text(of: bytes)
+        var text = decoded.map { Array($0.utf8) } ?? bytes
         // DOS programs end a file with Ctrl-Z.
         if text.last == 0x1A { text.removeLast() }
         guard !text.hasByte(0) else { throw .binary }
@@ -30,21 +37,29 @@ package enum TextDecoding {
             let tags: [String] = ["<!doctype", "<html", "<table", "<?xml"]
             if tags.contains(where: { lowercased.firstRange(of: $0) != nil }) { throw .markup }
         }
-        return (text, unicode == nil)
+        guard decoded != nil else { throw .otherEncoding(line: firstInvalidLine(of: bytes)) }
+        return text
     }
 
-    private static let byteOrderMark: [UInt8] = [0xEF, 0xBB, 0xBF]
-
-    /// Nil unless the text has the byte order mark of UTF-16, or one of its first two bytes is zero.
-    private static func utf16(_ bytes: [UInt8]) -> [UInt8]? {
-        let isLittleEndian = bytes.starts(with: [0xFF, 0xFE]) || (bytes.count > 3 && bytes[0] != 0 && bytes[1] == 0)
-        let isBigEndian = bytes.starts(with: [0xFE, 0xFF]) || (bytes.count > 3 && bytes[0] == 0 && bytes[1] != 0)
-        guard isLittleEndian || isBigEndian else { return nil }
-        let (low, high) = isLittleEndian ? (0, 1) : (1, 0)
-        let units: [UInt16] = (0..<bytes.count / 2).map {
-            UInt16(bytes[2 * $0 + high]) << 8 | UInt16(bytes[2 * $0 + low])
+    /// A file that was stored before 0.14.0, in UTF-8 if those releases guessed its encoding. Other files stay as they
+    /// are.
+    package static func convertingLegacy(_ bytes: [UInt8]) -> [UInt8] {
+        if bytes.count > 3, bytes.prefix(2).contains(0) {
+            let text = String(bytes: bytes, encoding: bytes[0] == 0 ? .utf16BigEndian : .utf16LittleEndian)
+            return text.map { Array($0.utf8) } ?? bytes
         }
-        return Array(String(decoding: units, as: UTF16.self).utf8)
+        guard !bytes.hasByte(0), text(of: bytes) == nil else { return bytes }
+        // Foundation refuses the five unassigned bytes, which a roster from Central Europe may have.
+        let characters: [[UInt8]] = (UInt8.min...UInt8.max).map { byte in
+            Array((String(bytes: [byte], encoding: .windowsCP1252) ?? String(Unicode.Scalar(byte))).utf8)
+        }
+        return bytes.flatMap { characters[Int($0)] }
+    }
+
+    private static func firstInvalidLine(of bytes: [UInt8]) -> Int {
+        let valid = normalizingLineEndings(bytes).split(separator: ASCII.lineFeed, omittingEmptySubsequences: false)
+            .prefix { String(validating: $0, as: UTF8.self) != nil }
+        return valid.count + 1
     }
 
     /// With `\n` for CRLF and CR, so that a text is the same after git has converted its line endings.
@@ -68,44 +83,4 @@ package enum TextDecoding {
 extension [UInt8] {
     /// Many times faster than `contains`.
     fileprivate func hasByte(_ byte: UInt8) -> Bool { !isEmpty && memchr(self, Int32(byte), count) != nil }
-}
-
-/// The encoding in which Excel saves "CSV" in Western Europe and the Americas.
-enum Windows1252 {
-    /// The characters of the bytes 0x80 to 0x9F; unassigned ones are control characters, as in Latin-1.
-    private static let specials = Array("€\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8D}Ž\u{8F}\u{90}‘’“”•–—˜™š›œ\u{9D}žŸ".unicodeScalars)
-
-    static func utf8(of bytes: [UInt8]) -> [UInt8] {
-        var text: [UInt8] = []
-        text.reserveCapacity(bytes.count + bytes.count / 8)
-        for byte in bytes {
-            if byte < 0x80 {
-                text.append(byte)
-            } else {
-                text += (byte < 0xA0 ? specials[Int(byte - 0x80)] : Unicode.Scalar(byte)).utf8
-            }
-        }
-        return text
-    }
-
-    /// The offset of the first byte which suggests another encoding; nil if the text is plausible.
-    static func firstImplausibleByte(in bytes: [UInt8]) -> Int? {
-        var run = 0
-        for (offset, byte) in bytes.enumerated() {
-            // Cyrillic, Greek and East Asian words have no ASCII letters.
-            run = byte < 0x80 ? 0 : run + 1
-            guard run > 0 else { continue }
-            if run >= 5 { return offset }
-            let previous = offset > 0 ? bytes[offset - 1] : 0
-            switch byte {
-            case 0x81, 0x8D, 0x8F, 0x90, 0x9D: return offset
-            // Capital letters that are the ä, é and ü of Mac OS Roman.
-            case 0x8A, 0x8E, 0x9F: if (0x61...0x7A).contains(previous) { return offset }
-            default: break
-            }
-            // An accented letter in UTF-8: only a part of the file has another encoding.
-            if previous == 0xC3, byte < 0xC0 { return offset }
-        }
-        return nil
-    }
 }

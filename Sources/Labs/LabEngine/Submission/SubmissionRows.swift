@@ -1,3 +1,5 @@
+import DataFiles
+
 /// Finds the rows of a submission in a file, however an editor or a mail program saved it.
 ///
 /// Line endings, a byte order mark, UTF-16, empty lines, e-mail quoting and text around the submission are ignored: the
@@ -34,21 +36,10 @@ enum SubmissionRows {
         return kinds.first { bytes.starts(with: $0.start) }?.name
     }
 
+    /// The e-mail around a submission may have any encoding. Stored uploads may be in UTF-16 without a mark.
     private static func text(_ bytes: [UInt8]) -> String {
-        if bytes.starts(with: [0xFF, 0xFE]) { return utf16(bytes.dropFirst(2), lowFirst: true) }
-        if bytes.starts(with: [0xFE, 0xFF]) { return utf16(bytes.dropFirst(2), lowFirst: false) }
-        if bytes.starts(with: [0xEF, 0xBB, 0xBF]) { return String(decoding: bytes.dropFirst(3), as: UTF8.self) }
-        if bytes.count > 3, bytes[0] != 0, bytes[1] == 0 { return utf16(bytes[...], lowFirst: true) }
-        if bytes.count > 3, bytes[0] == 0, bytes[1] != 0 { return utf16(bytes[...], lowFirst: false) }
-        return String(decoding: bytes, as: UTF8.self)
-    }
-
-    private static func utf16(_ bytes: ArraySlice<UInt8>, lowFirst: Bool) -> String {
-        let units = stride(from: bytes.startIndex, to: bytes.endIndex - 1, by: 2).map { index in
-            let (low, high) = lowFirst ? (bytes[index], bytes[index + 1]) : (bytes[index + 1], bytes[index])
-            return UInt16(high) << 8 | UInt16(low)
-        }
-        return String(decoding: units, as: UTF16.self)
+        let bytes = bytes.prefix(2).contains(0) ? TextDecoding.convertingLegacy(bytes) : bytes
+        return TextDecoding.text(of: bytes) ?? String(decoding: bytes, as: UTF8.self)
     }
 
     /// A row without surrounding white space and e-mail quote markers.

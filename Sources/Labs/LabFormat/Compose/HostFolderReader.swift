@@ -23,6 +23,8 @@ package final class HostFolderReader {
     private lazy var listing: [String] = files.listing()
     /// The files of a directory that are too large or not text.
     private var skipped: [String] = []
+    /// The files of variables that have another encoding than UTF-8.
+    private var undecodedFiles: Set<String> = []
 
     /// - Parameter name: The folder's name, which is the default name of a Compose project.
     package init(
@@ -75,6 +77,8 @@ package final class HostFolderReader {
             }
             project.warnings.append("`\(path)` is in UTF-16, and Docker Compose reads only UTF-8.")
         }
+        project.warnings += undecodedFiles.sorted().map { "`\($0)` is not read, because it is not encoded as UTF-8." }
+        undecodedFiles = []
         var seen: Set<String> = []
         for mount in project.services.flatMap(\.mounts) where !Self.isWrittenByServer(mount.target) {
             guard case .path(let source) = mount.source, seen.insert(source).inserted, try !addIfPresent(source) else {
@@ -109,8 +113,13 @@ package final class HostFolderReader {
         switch files.read(path, maxBytes: 0) {
         case .failure(.missing): "does not exist"
         case .failure(.outsideFolder): "is outside the folder"
-        default: nil
+        default: hasOtherEncoding(path) ? "is not encoded as UTF-8" : nil
         }
+    }
+
+    private func hasOtherEncoding(_ path: String) -> Bool {
+        guard let bytes = try? files.read(path, maxBytes: Self.maxFileBytes).get() else { return false }
+        return !bytes.contains(0) && TextDecoding.text(of: bytes) == nil
     }
 
     private func addVariables(_ path: String) -> HostFolder.File? {
@@ -122,6 +131,7 @@ package final class HostFolderReader {
             variableFiles[candidate] = text
             return HostFolder.File(path: candidate, text: text)
         }
+        if hasOtherEncoding(path) { undecodedFiles.insert(path) }
         return nil
     }
 
@@ -230,7 +240,7 @@ extension HostFolderReader {
         }
         reader.isOwnProject = true
         if let variablesFile, reader.addVariables(variablesFile) == nil {
-            throw DataProblem("Cannot read `\(variablesFile)`", "It must be a text file in the Compose file's folder")
+            throw DataProblem("Cannot read `\(variablesFile)`", "It must be a UTF-8 file in the Compose file's folder")
         }
         try reader.addCompose(path, variablesFile: variablesFile)
         reader.addProjectFiles()

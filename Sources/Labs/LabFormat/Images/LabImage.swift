@@ -52,7 +52,7 @@ package struct LabImage: Sendable {
                 image = LabImage(info: try PNGReader.info(of: bytes), bytes: bytes)
             } else if bytes.starts(with: JPEGReader.signature) {
                 image = LabImage(info: try JPEGReader.info(of: bytes), bytes: bytes)
-            } else if let text = XMLText.utf8(of: bytes) {
+            } else if let text = try XMLText.utf8(of: bytes) {
                 image = try SVGCleaner.image(of: text)
             } else {
                 throw ImageProblem(unknown: bytes)

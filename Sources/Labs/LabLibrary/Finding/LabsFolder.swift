@@ -149,11 +149,14 @@ package struct LabsFolder: Sendable {
     /// The images, data files and scripts that a file such as `topic/name.md`, or a lab with that id, can refer to.
     package func files(besideFile file: String) -> LabFiles {
         let topic = file.contains("/") ? file.prefix { $0 != "/" } + "/" : ""
-        switch place {
-        case .memory(let contents):
-            return LabFiles(paths: contents.paths[String(topic.dropLast())] ?? []) { contents.bytes(topic + $0) }
-        case .disk(let root): return LabFiles(folder: root.appending(path: topic).path)
-        }
+        var files: LabFiles =
+            switch place {
+            case .memory(let contents):
+                LabFiles(paths: contents.paths[String(topic.dropLast())] ?? []) { contents.bytes(topic + $0) }
+            case .disk(let root): LabFiles(folder: root.appending(path: topic).path)
+            }
+        files.convertsLegacyText = isLegacy
+        return files
     }
 
     /// A Markdown file such as `topic/name.md`; nil if the folder does not list it.

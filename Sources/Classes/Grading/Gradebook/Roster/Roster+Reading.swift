@@ -69,7 +69,9 @@ extension Roster {
             case .markup:
                 throw PlainError(
                     "\(name) is a web page or XML. Export the gradebook as CSV, or as a plain text file.")
-            case .binary: throw PlainError("\(name) is not a text file. Export the gradebook as CSV.")
+            case .binary: throw PlainError("\(name) is not a text file. Export the gradebook as CSV in UTF-8.")
+            case .otherEncoding(let line):
+                throw PlainError("\(name): line \(line) is not encoded as UTF-8. \(TextDecoding.remedy).")
             }
         }
     }

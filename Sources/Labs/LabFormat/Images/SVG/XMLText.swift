@@ -1,4 +1,4 @@
-import Foundation
+import DataFiles
 
 /// Encodings and character references of XML.
 enum XMLText {
@@ -9,22 +9,11 @@ enum XMLText {
     private static let maxReferenceBytes = 32
 
     /// A file as UTF-8 without a byte order mark; nil if it does not start like XML.
-    ///
-    /// PowerShell redirects output as UTF-16, and older editors write Latin-1.
-    static func utf8(of bytes: [UInt8]) -> [UInt8]? {
-        var text = bytes
-        if bytes.starts(with: [0xFF, 0xFE]) || bytes.starts(with: [0xFE, 0xFF]) {
-            let (high, low) = bytes[0] == 0xFF ? (1, 0) : (0, 1)
-            let units: [UInt16] = (1..<bytes.count / 2).map { index in
-                UInt16(bytes[2 * index + high]) << 8 | UInt16(bytes[2 * index + low])
-            }
-            text = Array(String(decoding: units, as: UTF16.self).utf8)
-        } else if bytes.starts(with: [0xEF, 0xBB, 0xBF]) {
-            text.removeFirst(3)
-        }
-        guard text.first(where: { !isSpace($0) }) == UInt8(ascii: "<") else { return nil }
-        if String(validating: text, as: UTF8.self) != nil { return text }
-        return Array(String(decoding: text.map(UInt16.init), as: UTF16.self).utf8)
+    static func utf8(of bytes: [UInt8]) throws(ImageProblem) -> [UInt8]? {
+        let text = TextDecoding.text(of: bytes).map { Array($0.utf8) }
+        guard (text ?? bytes).first(where: { !isSpace($0) }) == UInt8(ascii: "<") else { return nil }
+        guard let text else { throw .invalidSVG(reason: "is not encoded as UTF-8", remedy: "Save it as UTF-8") }
+        return text
     }
 
     static func isSpace(_ byte: UInt8) -> Bool { byte == 0x20 || byte == 0x0A || byte == 0x09 || byte == 0x0D }
