@@ -21,6 +21,13 @@ import Testing
             """)
     }
 
+    @Test(arguments: ["missing()", "try { missing() } catch (error) { throw error }"])
+    mutating func callingWhatIsNoFunctionIsABugEvenAfterACommand(_ call: String) {
+        _ = bench.run("const missing = 1")
+        let output = bench.run("testRace({ a: balance, b: () => { balance(); \(call) }, always: once }).summary")
+        #expect(output.contains("TypeError: 1 is not a function."), "\(output)")
+    }
+
     @Test mutating func findsCheckThenInsertWithItsLinesAndDocuments() {
         _ = bench.run("function signUp(_id) {\n  if (db.users.findOne()) return\n  db.users.insertOne({ _id })\n}")
         _ = bench.run("const result = testRace({ a: () => signUp(1), b: () => signUp(2), always: once })")

@@ -21,9 +21,7 @@ struct FailoverTest: Sendable {
     init?(of risk: ReviewedRisk, in cluster: Cluster) {
         let shard = cluster.shards.last { $0.name == risk.subject }
         let set = shard?.replicaSet ?? cluster.configServers
-        let hosts = set.members.map { Self.hostName(of: $0.host) }
-        guard let host = hosts.first(where: { risk.message.hasPrefix("If \($0) ") }) ?? set.primary.map({ hosts[$0] })
-        else { return nil }
+        guard let host = risk.host ?? set.primary.map({ Self.hostName(of: set.members[$0].host) }) else { return nil }
         self.host = host
         members = set.members.filter { !$0.isDown && Self.hostName(of: $0.host) == host }.map(\.host)
         setName = risk.subject

@@ -18,6 +18,12 @@ package struct ReviewedRisk: Sendable, Hashable, Encodable {
     package let message: String
     /// The step's reason for accepting the risk, in Markdown.
     package let accepted: String?
+    /// See `Risk.host`.
+    let host: String?
+
+    private enum CodingKeys: CodingKey {
+        case id, subject, message, accepted
+    }
 }
 
 extension Session {
@@ -38,7 +44,9 @@ extension Session {
         }
         var kinds = Set<RiskKind>()
         let risks = causes.risks.filter { kinds.insert($0.kind).inserted }.map {
-            ReviewedRisk(id: $0.kind.rawValue, subject: $0.subject, message: $0.message, accepted: accepted[$0.kind])
+            ReviewedRisk(
+                id: $0.kind.rawValue, subject: $0.subject, message: $0.message, accepted: accepted[$0.kind],
+                host: $0.host)
         }
         return risks.filter { $0.accepted == nil } + risks.filter { $0.accepted != nil }
     }

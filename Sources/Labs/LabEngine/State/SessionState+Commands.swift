@@ -36,9 +36,7 @@ extension SessionState {
         {
             error.remedy = "Did you mean :\(words.joined(separator: " "))?"
         }
-        if error.remedy.isEmpty, error.code != nil,
-            ["$oid", "$date"].contains(where: { error.message.split(separator: " ").contains($0) })
-        {
+        if error.remedy.isEmpty, QueryHints.isCausedByExtendedJSON(error, in: text) {
             error.remedy = "Wrap pasted Extended JSON in EJSON.deserialize(...), or see help(\"import\")."
             error.hint = nil
         }

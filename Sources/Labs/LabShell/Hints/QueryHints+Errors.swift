@@ -1,3 +1,4 @@
+import QueryLanguage
 import ShellSyntax
 
 extension ShellError {
@@ -12,6 +13,13 @@ extension ShellError {
 }
 
 extension QueryHints {
+    /// Whether the server has taken a pasted `{ "$oid": ... }` or `{ "$date": ... }` for an operator or a field.
+    package static func isCausedByExtendedJSON(_ error: ShellError, in source: String) -> Bool {
+        guard error.hasCode(.badValue) || error.hasCode(.dollarPrefixedFieldName) else { return false }
+        let code = QueryHints(source)
+        return !code.words.contains("EJSON") && code.keys.contains { ["$oid", "$date"].contains(code[$0]) }
+    }
+
     fileprivate func hint(for error: ShellError) -> String? {
         if let code = error.code { return hint(forCode: code, message: error.message) }
         if error.name == "SyntaxError", let statement { return statement }

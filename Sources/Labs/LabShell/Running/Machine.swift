@@ -28,6 +28,8 @@ struct Machine {
     var steps = 0
     /// The number of insert commands so far, for the hint in the step limit error.
     var insertCount = 0
+    /// The caught errors whose cause is `notAFunction`. A race reports them as bugs even if they are thrown again.
+    var caughtFailedCalls: Set<Reference> = []
     /// Whether one database command took most of the steps, also for that hint.
     var hasLargeCommand = false
     /// Measures the work done by commands and methods.

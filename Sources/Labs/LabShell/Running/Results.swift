@@ -67,6 +67,7 @@ extension Machine {
                 if case .string(let message) = fields["message"] { error.message = message }
                 if case .number(let code) = fields["code"] { error.code = Int32(exactly: code) }
                 if case .string(let codeName) = fields["codeName"] { error.codeName = codeName }
+                if caughtFailedCalls.contains(reference) { error.cause = .notAFunction }
                 error.labels = errorLabels(fields)
                 error.properties = properties(of: fields)
                 error.details = details(of: error)

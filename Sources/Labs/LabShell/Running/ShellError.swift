@@ -5,10 +5,12 @@ package import ShellSyntax
 
 /// An error in an input, with its source location and a remedy.
 package struct ShellError: Error, Sendable, Hashable {
-    /// The errors that hints and checks recognise. One that the learner's code catches and throws again has no cause.
+    /// The errors that hints and checks recognise. If the learner's code catches one and throws it again, only
+    /// `notAFunction` is kept.
     package indirect enum Cause: Sendable, Hashable {
         case undefinedName(String)
         case unknownMethod(String)
+        case notAFunction
         /// The string has the value and the member: "null (reading 'x')."
         case memberOfNull(String)
         /// `crashAfter` or a race has killed the function.
@@ -97,13 +99,8 @@ package struct ShellError: Error, Sendable, Hashable {
     }
 
     static func notAFunction(_ name: String, at span: SourceSpan, remedy: String = "") -> ShellError {
-        ShellError("TypeError", "\(name) is \(notAFunctionSuffix)", at: span, remedy: remedy)
+        ShellError("TypeError", "\(name) is not a function.", at: span, remedy: remedy, cause: .notAFunction)
     }
-
-    /// Recorded races also count an error that a request has caught and thrown again, which keeps only its text.
-    var isNotAFunction: Bool { message.hasSuffix(Self.notAFunctionSuffix) }
-
-    private static let notAFunctionSuffix: String = "not a function."
 
     static func limit(_ message: String, at span: SourceSpan? = nil, remedy: String, cause: Cause? = nil) -> ShellError
     {

@@ -170,7 +170,9 @@ extension Machine {
                 fields["errorLabels"] = try array(error.labels.map { .string($0) })
             }
             for (name, property) in error.properties { fields[name] = value(of: property) }
-            return try object(.error(fields))
+            let reference = try allocate(.error(fields))
+            if error.cause == .notAFunction { caughtFailedCalls.insert(reference) }
+            return .object(reference)
         }
     }
 }

@@ -59,7 +59,7 @@ extension Cluster {
         }
         guard size >= 3 else { return nil }
         if let host = set.essentialHost(among: members) {
-            return RiskCause(.noFailover, key: name) {
+            return RiskCause(.noFailover, key: name, host: String(host)) {
                 [(name, "If \(host) failed, \(name) could not acknowledge majority writes.")]
             }
         }

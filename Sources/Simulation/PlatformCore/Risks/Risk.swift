@@ -7,6 +7,8 @@ package struct Risk: Sendable, Hashable {
     package let subject: String
     /// Plain text, which may contain names that a learner chose.
     package let message: String
+    /// The host whose failure would do the harm, if the risk depends on one.
+    package let host: String?
 }
 
 /// A setting or an action that can lead to risks, such as a stopped balancer.
@@ -28,13 +30,17 @@ package struct RiskCause {
     package typealias Finding = (subject: String, text: String)
 
     package let id: ID
+    private let host: String?
     private let find: () -> [Finding]
 
     /// - Parameters:
     ///   - key: Distinguishes the causes of one kind, and changes when the setting does.
     ///   - severity: For a setting that can be improved without removing the risk. Leave it out of the key.
-    package init(_ kind: RiskKind, key: String, severity: Double = 0, find: @escaping () -> [Finding]) {
+    package init(
+        _ kind: RiskKind, key: String, severity: Double = 0, host: String? = nil, find: @escaping () -> [Finding]
+    ) {
         id = ID(kind: kind, key: key, severity: severity)
+        self.host = host
         self.find = find
     }
 
@@ -44,7 +50,9 @@ package struct RiskCause {
     }
 
     fileprivate var risks: [Risk] {
-        find().map { Risk(kind: id.kind, subject: $0.subject, message: "\($0.text) \(id.kind.definition.advice)") }
+        find().map {
+            Risk(kind: id.kind, subject: $0.subject, message: "\($0.text) \(id.kind.definition.advice)", host: host)
+        }
     }
 }
 

@@ -82,7 +82,7 @@ extension Machine {
             guard thrown.isCatchable, !(isBug && lane == .a && run.order == .alone) else { throw error }
             // A race can cause a TypeError, as when a document is gone, but not before the request's first command.
             let dependsOnData =
-                thrown.name == "TypeError" && run.history.steps.count > start && !thrown.isNotAFunction
+                thrown.name == "TypeError" && run.history.steps.count > start && thrown.cause != .notAFunction
             if isBug, !dependsOnData { run.error = error }
             failure = thrown
             let isShown = thrown.code == 11000 && run.history.steps.last?.kind == .failedCommand
