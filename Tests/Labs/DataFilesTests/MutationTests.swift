@@ -52,15 +52,15 @@ struct MutationTests {
         #"{"a":{"$numberInt":"1"},"b":{"$date":{"$numberLong":"-5"}},"c":{ "$numberLong" : "7" }}"#,
     ]
 
-    @Test("are transcoded to the same bytes as the general parser gives", arguments: documents)
-    func transcoding(_ document: String) {
+    @Test("are refused, or give well-formed BSON that survives a round trip", arguments: documents)
+    func json(_ document: String) throws {
+        _ = try ExtendedJSON.parse(document)
         for bytes in [Array(document.utf8)] + mutants(of: document) {
-            guard let text = String(validating: bytes, as: UTF8.self), !bytes.contains(0) else { continue }
-            let fast: BSONDocument? = bytes.withUnsafeBufferPointer { bytes in
-                var transcoder = JSONTranscoder(bytes)
-                return transcoder.document(at: 0).flatMap { $0.end == bytes.count ? $0.document : nil }
-            }
-            #expect(fast == (try? ExtendedJSON.parse(text))?.document, "\(text)")
+            let text = String(decoding: bytes, as: UTF8.self)
+            guard let parsed = (try? ExtendedJSON.parse(text))?.document else { continue }
+            let rebuilt = BSONDocument(try BSONDocument(bytes: parsed.bytes).map { ($0.key, $0.value) })
+            #expect(rebuilt == parsed, "\(text)")
+            #expect(try ExtendedJSON.parse(ExtendedJSON.canonical(.document(parsed))).document == parsed, "\(text)")
         }
     }
 }

@@ -3,7 +3,7 @@ import BSON
 /// Reads Extended JSON as mongoexport writes it: one document after the other, or an array of documents.
 struct JSONImport {
     private var cursor: ByteCursor
-    private var transcoder: JSONTranscoder
+    private var json: JSONReader
     private var line = 1
     private var documents: [BSONDocument] = []
     private var lines: [Int] = []
@@ -13,12 +13,12 @@ struct JSONImport {
     }
 
     private static func parse(_ text: ValueBytes, _ options: DataOptions) -> Result<DataSet, DataProblem> {
-        var reader = JSONImport(
-            cursor: ByteCursor(text), transcoder: JSONTranscoder(text, readsDeprecatedTypes: options.isExport))
+        let json = JSONReader(text, maxBytes: BSONLimits.documentBytes, readsDeprecatedTypes: options.isExport)
+        var reader = JSONImport(cursor: ByteCursor(text), json: json)
         do {
             try reader.readDocuments()
             var data = try DataSetBuilder.dataSet(of: &reader.documents, lines: reader.lines, options)
-            if reader.transcoder.hasDeprecatedTypes { data.warnings.append(.deprecatedTypes) }
+            if reader.json.hasDeprecatedTypes { data.warnings.append(.deprecatedTypes) }
             return .success(data)
         } catch {
             return .failure(error)
@@ -53,18 +53,13 @@ struct JSONImport {
                 line: line, "Expected a document, but found \(excerpt(at: start))",
                 "Write an array of documents in braces, or one document per line")
         }
-        if let (document, end) = transcoder.document(at: start) {
-            cursor.position = end
-            return document
-        }
-        guard !transcoder.isTooLarge else { throw .documentTooLarge(line: line) }
-        cursor.skipJSONValue()
         let value: BSONValue
         do {
-            value = try ExtendedJSON.parse(String(decoding: cursor.bytes[start..<cursor.position], as: UTF8.self))
+            value = try json.read(at: start)
         } catch {
-            throw problem(error, inDocumentAt: start)
+            throw json.isTooLarge ? .documentTooLarge(line: line) : problem(error, inDocumentAt: start)
         }
+        cursor.position = json.position
         guard let document = value.document else {
             throw DataProblem(
                 line: line, "Expected a document, but found a value of type \(value.typeName)",
@@ -74,10 +69,10 @@ struct JSONImport {
     }
 
     private func problem(_ error: BSONError, inDocumentAt start: Int) -> DataProblem {
-        let offset = min(start + error.position, cursor.position)
+        let offset = max(error.position, start)
         let previous = cursor.bytes[start..<offset].lastIndex { !ASCII.isSpace($0) } ?? start
         // Something is missing after the previous token, which may be on an earlier line.
-        let isMissing = if case .missing = error.reason { true } else { offset == cursor.position }
+        let isMissing = if case .missing = error.reason { true } else { offset == cursor.bytes.count }
         let place = isMissing ? "" : " at \(excerpt(at: offset))"
         let isTrailingComma =
             !isMissing && cursor.bytes[previous] == ASCII.comma && "}]".utf8.contains(cursor.bytes[offset])

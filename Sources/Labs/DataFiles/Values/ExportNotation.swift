@@ -39,13 +39,8 @@ struct ExportNotation {
     static func embeddedValue(_ bytes: ValueBytes) -> BSONValue? {
         if bytes.first == UInt8(ascii: "$") { return ["$MinKey": BSONValue.minKey, "$MaxKey": .maxKey][bytes.text] }
         guard startsLikeJSON(bytes) else { return nil }
-        return "{\"value\":\(bytes.text)}".withValueBytes { text -> BSONValue? in
-            var transcoder = JSONTranscoder(text, readsDeprecatedTypes: true)
-            guard let (document, end) = transcoder.document(at: 0), end == text.count, document.count == 1 else {
-                return nil
-            }
-            return document.firstValue
-        }
+        var reader = JSONReader(bytes, maxBytes: BSONLimits.documentBytes, readsDeprecatedTypes: true)
+        return try? reader.readAll()
     }
 
     static func isEscapedFormula(_ bytes: ValueBytes) -> Bool {

@@ -25,7 +25,7 @@ struct BSONWriter {
         place += MemoryLayout<Number>.size
     }
 
-    private mutating func value(_ value: BSONValue) {
+    mutating func value(_ value: BSONValue) {
         switch value {
         case .double(let number): integer(number.bitPattern)
         case .string(let text), .javascript(let text): self.text(text)

@@ -18,7 +18,9 @@ package enum ExtendedJSON {
     ///
     /// Throws `syntax` with the offset of the first invalid byte, and `tooDeep` beyond 100 levels.
     package static func parse(_ text: String) throws(BSONError) -> BSONValue {
-        var reader = JSONReader(Array(text.utf8))
-        return try reader.readAll()
+        try Array(text.utf8).withUnsafeBufferPointer { (bytes) throws(BSONError) -> BSONValue in
+            var reader = JSONReader(bytes)
+            return try reader.readAll()
+        }
     }
 }

@@ -1,26 +1,42 @@
 /// Objects that represent a BSON type, such as `{"$oid": "..."}`.
 enum ExtendedJSONWrapper {
+    /// The most frequent come first.
+    private static let known: [String] = [
+        "$date", "$oid", "$numberInt", "$numberLong", "$numberDouble", "$numberDecimal", "$binary", "$uuid", "$code",
+        "$timestamp", "$regularExpression", "$minKey", "$maxKey", "$undefined", "$symbol", "$dbPointer",
+    ]
+
     /// The value that these fields represent; `nil` for an ordinary document.
     ///
     /// Throws for a known wrapper with invalid content, and for deprecated types, which `BSONValue` lacks.
     /// `$regex` alone stays a query operator.
-    static func value(of pairs: [(String, BSONValue)], at position: Int) throws(BSONError) -> BSONValue? {
-        guard let (key, content) = pairs.first, key.utf8.first == UInt8(ascii: "$") else { return nil }
-        let known = [
-            "$oid", "$numberInt", "$numberLong", "$numberDouble", "$numberDecimal", "$binary", "$uuid", "$code",
-            "$timestamp", "$regularExpression", "$date", "$minKey", "$maxKey", "$undefined",
-            "$symbol", "$dbPointer",
-        ]
-        guard known.contains(key) else { return nil }
+    static func value(of fields: BSONDocument, at position: Int) throws(BSONError) -> BSONValue? {
+        guard let key = fields.firstKey, known.contains(key), let content = fields.firstValue else { return nil }
         if key == "$date", case .date = content { return nil }
-        guard pairs.count == 1, let value = try read(key, content) else {
+        guard fields.count == 1, let value = try read(key, content) else {
             throw BSONError(.syntax("invalid value for \(key)"), at: position)
         }
         return value
     }
 
+    /// The notation of version 1: `{"$binary": "AQ==", "$type": "00"}`.
+    static func legacyBinary(_ fields: BSONDocument) -> BSONBinary? {
+        guard fields.keys == ["$binary", "$type"] else { return nil }
+        return binary(BSONDocument([("base64", fields.values[0]), ("subType", fields.values[1])]))
+    }
+
+    static func closestValue(toDeprecated fields: BSONDocument) -> BSONValue? {
+        switch fields.keys {
+        case ["$code", "$scope"]: fields.firstValue?.string.map(BSONValue.javascript)
+        case ["$symbol"]: fields.firstValue
+        case ["$dbPointer"]: fields.firstValue?.document?["$id"]
+        default: nil
+        }
+    }
+
     private static func read(_ key: String, _ content: BSONValue) throws(BSONError) -> BSONValue? {
         switch key {
+        case "$date": return date(content).map(BSONValue.date)
         case "$oid": return content.string.flatMap(ObjectID.init(hex:)).map(BSONValue.objectID)
         case "$numberInt": return content.string.flatMap { Int32($0) }.map(BSONValue.int32)
         case "$numberLong": return content.string.flatMap { Int64($0) }.map(BSONValue.int64)
@@ -33,7 +49,6 @@ enum ExtendedJSONWrapper {
         case "$code": return content.string.map(BSONValue.javascript)
         case "$timestamp": return content.document.flatMap(timestamp).map(BSONValue.timestamp)
         case "$regularExpression": return content.document.flatMap(regex).map { .regex($0) }
-        case "$date": return date(content).map(BSONValue.date)
         case "$minKey": return content.int64 == 1 ? .minKey : nil
         case "$maxKey": return content.int64 == 1 ? .maxKey : nil
         case "$undefined": return content.bool == true ? .undefined : nil

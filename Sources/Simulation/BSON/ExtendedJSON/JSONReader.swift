@@ -1,63 +1,130 @@
 /// Parses JSON, including Extended JSON's wrappers.
-struct JSONReader {
-    private let bytes: [UInt8]
-    private var position = 0
+///
+/// It writes BSON as it reads, which is several times faster than building each document from its values.
+package struct JSONReader {
+    package private(set) var position = 0
+    /// Whether a value of a deprecated type was replaced.
+    package private(set) var hasDeprecatedTypes = false
+    private let bytes: UnsafeBufferPointer<UInt8>
+    private let maxBytes: Int
+    private let readsDeprecatedTypes: Bool
+    private var output: [UInt8] = []
 
-    init(_ bytes: [UInt8]) { self.bytes = bytes }
+    /// - Parameters:
+    ///   - bytes: Valid UTF-8.
+    ///   - maxBytes: The size as BSON above which a value is abandoned.
+    ///   - readsDeprecatedTypes: Whether to read what old tools export as the closest value of today.
+    package init(_ bytes: UnsafeBufferPointer<UInt8>, maxBytes: Int = .max, readsDeprecatedTypes: Bool = false) {
+        self.bytes = bytes
+        self.maxBytes = maxBytes
+        self.readsDeprecatedTypes = readsDeprecatedTypes
+    }
 
-    mutating func readAll() throws(BSONError) -> BSONValue {
-        let value = try readValue(depth: 0)
+    /// Whether the last value exceeded `maxBytes`.
+    package var isTooLarge: Bool { output.count > maxBytes }
+
+    package mutating func readAll() throws(BSONError) -> BSONValue {
+        let value = try read(at: 0)
         skipSpace()
         guard position == bytes.count else { throw fault("unexpected text after the value") }
         return value
     }
 
-    private mutating func readValue(depth: Int) throws(BSONError) -> BSONValue {
+    /// Reads the value that starts at an offset, and leaves `position` after it.
+    package mutating func read(at start: Int) throws(BSONError) -> BSONValue {
+        position = start
+        output.removeAll(keepingCapacity: true)
+        let type = try readValue(depth: 0)
+        // This gives an address even to a value without bytes, such as null.
+        output.append(0)
+        return output.withUnsafeBytes { BSONLayout.value(of: type, base: $0.baseAddress!, at: 0, end: $0.count - 1) }
+    }
+
+    private mutating func readValue(depth: Int) throws(BSONError) -> BSONType {
         guard depth <= BSONLimits.depth else { throw BSONError(.tooDeep, at: position) }
+        guard !isTooLarge else { throw BSONError(.outOfRange("the value is too large"), at: position) }
         skipSpace()
         guard let next = peek else { throw missing("a value") }
         switch next {
         case UInt8(ascii: "{"): return try readObject(depth: depth)
-        case UInt8(ascii: "["): return .array(try readArray(depth: depth))
-        case UInt8(ascii: "\""): return .string(try readString())
-        case UInt8(ascii: "t"): return try word("true", .bool(true))
-        case UInt8(ascii: "f"): return try word("false", .bool(false))
-        case UInt8(ascii: "n"): return try word("null", .null)
-        default: return try readNumber()
+        case UInt8(ascii: "["): return try readArray(depth: depth)
+        case UInt8(ascii: "\""):
+            let start = reserveLength()
+            try readString()
+            terminate(lengthAt: start, countingFrom: start + 4)
+            return .string
+        case UInt8(ascii: "t"): return write(try word("true", .bool(true)))
+        case UInt8(ascii: "f"): return write(try word("false", .bool(false)))
+        case UInt8(ascii: "n"): return write(try word("null", .null))
+        default: return write(try readNumber())
         }
     }
 
-    private mutating func readObject(depth: Int) throws(BSONError) -> BSONValue {
-        let start = position
+    private mutating func readObject(depth: Int) throws(BSONError) -> BSONType {
+        let opening = position
+        let start = reserveLength()
         position += 1
-        var pairs: [(String, BSONValue)] = []
         skipSpace()
-        if take("}") { return .document([:]) }
-        repeat {
-            skipSpace()
-            guard peek == UInt8(ascii: "\"") else { throw fault("expected a quoted field name") }
-            let key = try readString()
-            if key.utf8.contains(0) { throw fault("a field name contains a null byte") }
-            skipSpace()
-            guard take(":") else { throw fault("expected a colon after the field name") }
-            pairs.append((key, try readValue(depth: depth + 1)))
-            skipSpace()
-        } while take(",")
-        guard take("}") else { throw missing("a comma or a closing brace") }
-        return try ExtendedJSONWrapper.value(of: pairs, at: start) ?? .document(BSONDocument(pairs))
+        if !take("}") {
+            repeat {
+                let element = reserveType()
+                try readName()
+                let type = try readValue(depth: depth + 1)
+                output[element] = type.rawValue
+                skipSpace()
+            } while take(",")
+            guard take("}") else { throw missing("a comma or a closing brace") }
+        }
+        terminate(lengthAt: start, countingFrom: start)
+        // The first name follows the length and a type.
+        guard output.count > start + 5, output[start + 5] == UInt8(ascii: "$"),
+            let value = try unwrapped(BSONDocument(uncheckedBytes: Array(output[start...])), at: opening)
+        else { return .document }
+        output.removeLast(output.count - start)
+        return write(value)
     }
 
-    private mutating func readArray(depth: Int) throws(BSONError) -> [BSONValue] {
-        position += 1
-        var elements: [BSONValue] = []
+    private mutating func unwrapped(_ fields: BSONDocument, at opening: Int) throws(BSONError) -> BSONValue? {
+        do {
+            return try ExtendedJSONWrapper.value(of: fields, at: opening)
+        } catch {
+            guard readsDeprecatedTypes else { throw error }
+            if let binary = ExtendedJSONWrapper.legacyBinary(fields) { return .binary(binary) }
+            guard let value = ExtendedJSONWrapper.closestValue(toDeprecated: fields) else { throw error }
+            hasDeprecatedTypes = true
+            return value
+        }
+    }
+
+    private mutating func readName() throws(BSONError) {
         skipSpace()
-        if take("]") { return elements }
-        repeat {
-            elements.append(try readValue(depth: depth + 1))
-            skipSpace()
-        } while take(",")
-        guard take("]") else { throw missing("a comma or a closing bracket") }
-        return elements
+        guard peek == UInt8(ascii: "\"") else { throw fault("expected a quoted field name") }
+        let hasNull = try readString()
+        if hasNull { throw fault("a field name contains a null byte") }
+        output.append(0)
+        skipSpace()
+        guard take(":") else { throw fault("expected a colon after the field name") }
+    }
+
+    private mutating func readArray(depth: Int) throws(BSONError) -> BSONType {
+        let start = reserveLength()
+        position += 1
+        skipSpace()
+        if !take("]") {
+            var index = 0
+            repeat {
+                let element = reserveType()
+                output.append(contentsOf: String(index).utf8)
+                output.append(0)
+                let type = try readValue(depth: depth + 1)
+                output[element] = type.rawValue
+                index += 1
+                skipSpace()
+            } while take(",")
+            guard take("]") else { throw missing("a comma or a closing bracket") }
+        }
+        terminate(lengthAt: start, countingFrom: start)
+        return .array
     }
 
     private mutating func readNumber() throws(BSONError) -> BSONValue {
@@ -76,31 +143,34 @@ struct JSONReader {
             _ = take("+") || take("-")
             guard takeDigits() else { throw fault("an exponent has no digits") }
         }
-        let text = String(decoding: bytes[start..<position], as: UTF8.self)
+        // Most numbers are short integers, which need no string.
+        if isWhole, position - first <= 18 {
+            let magnitude: Int64 = bytes[first..<position].reduce(0) { $0 * 10 + Int64($1 - UInt8(ascii: "0")) }
+            return .integer(first == start ? magnitude : -magnitude)
+        }
+        let text = String(decoding: UnsafeBufferPointer(rebasing: bytes[start..<position]), as: UTF8.self)
         if isWhole, let number = Int64(text) { return .integer(number) }
         guard let number = Double(text) else { throw fault("invalid number") }
         return .double(number)
     }
 
-    private mutating func readString() throws(BSONError) -> String {
+    /// Writes the content of a string, and returns whether it has a null byte.
+    @discardableResult
+    private mutating func readString() throws(BSONError) -> Bool {
+        var hasNull = false
         position += 1
-        var text: [UInt8] = []
-        while let byte = peek {
-            switch byte {
-            case UInt8(ascii: "\""):
-                position += 1
-                guard let string = String(validating: text, as: UTF8.self) else { throw fault("a string is not UTF-8") }
-                return string
-            case UInt8(ascii: "\\"):
-                position += 1
-                text.append(contentsOf: String(try readEscape()).utf8)
-            case 0..<0x20: throw fault("control character in a string")
-            default:
-                text.append(byte)
+        while true {
+            let start = position
+            while let byte = peek, byte >= 0x20, byte != UInt8(ascii: "\""), byte != UInt8(ascii: "\\") {
                 position += 1
             }
+            output.append(contentsOf: UnsafeBufferPointer(rebasing: bytes[start..<position]))
+            if take("\"") { return hasNull }
+            guard take("\\") else { throw fault(peek == nil ? "unterminated string" : "control character in a string") }
+            let scalar = try readEscape()
+            if scalar.value == 0 { hasNull = true }
+            output.append(contentsOf: scalar.utf8)
         }
-        throw fault("unterminated string")
     }
 
     private mutating func readEscape() throws(BSONError) -> Unicode.Scalar {
@@ -139,9 +209,10 @@ struct JSONReader {
         return unit
     }
 
-    private mutating func word(_ text: String, _ value: BSONValue) throws(BSONError) -> BSONValue {
-        guard bytes[position...].starts(with: text.utf8) else { throw fault("expected a value") }
-        position += text.utf8.count
+    private mutating func word(_ text: StaticString, _ value: BSONValue) throws(BSONError) -> BSONValue {
+        let expected = UnsafeBufferPointer(start: text.utf8Start, count: text.utf8CodeUnitCount)
+        guard bytes[position...].starts(with: expected) else { throw fault("expected a value") }
+        position += expected.count
         return value
     }
 
@@ -162,6 +233,36 @@ struct JSONReader {
     }
 
     private var peek: UInt8? { position < bytes.count ? bytes[position] : nil }
+
+    private mutating func write(_ value: BSONValue) -> BSONType {
+        let size = BSONEncoding.size(of: value)
+        withUnsafeTemporaryAllocation(of: UInt8.self, capacity: size) { buffer in
+            guard let start = buffer.baseAddress else { return }
+            var writer = BSONWriter(start)
+            writer.value(value)
+            output.append(contentsOf: UnsafeBufferPointer(start: start, count: size))
+        }
+        return value.type
+    }
+
+    /// Returns the offset of the reserved byte.
+    private mutating func reserveType() -> Int {
+        output.append(0)
+        return output.count - 1
+    }
+
+    /// Returns the offset of the reserved bytes.
+    private mutating func reserveLength() -> Int {
+        for _ in 0..<4 { output.append(0) }
+        return output.count - 4
+    }
+
+    /// Ends a string, a document or an array, and fills in its length.
+    private mutating func terminate(lengthAt offset: Int, countingFrom start: Int) {
+        output.append(0)
+        let length = Int32(truncatingIfNeeded: output.count - start).littleEndian
+        output.withUnsafeMutableBytes { $0.storeBytes(of: length, toByteOffset: offset, as: Int32.self) }
+    }
 
     private func missing(_ what: String) -> BSONError { BSONError(.missing(what), at: position) }
 
