@@ -108,7 +108,6 @@ let staticSwiftLibraries = LinkerSetting.unsafeFlags(
 /// The Makefile sets this, and `shardlab version` prints it.
 let commit = Context.environment["SHARDLAB_COMMIT"] ?? ""
 
-let yams = Target.Dependency.product(name: "Yams", package: "Yams")
 let grdb = Target.Dependency.product(name: "GRDB", package: "GRDB.swift")
 let sqlite = Target.Dependency.product(name: "GRDBSQLite", package: "GRDB.swift")
 let sockets: [Target.Dependency] = [
@@ -145,7 +144,6 @@ let package = Package(
         .package(url: "https://github.com/groue/GRDB.swift", exact: "7.10.0"),
         .package(url: "https://github.com/hummingbird-project/hummingbird", exact: "2.28.1", traits: []),
         .package(url: "https://github.com/swift-server/swift-service-lifecycle.git", exact: "2.13.0"),
-        .package(url: "https://github.com/jpsim/Yams", exact: "6.2.2"),
         // These are only used by the packages above.
         .package(url: "https://github.com/apple/swift-async-algorithms.git", exact: "1.1.4"),
         .package(url: "https://github.com/apple/swift-atomics.git", exact: "1.3.0"),
@@ -186,8 +184,8 @@ let package = Package(
 
         labs.module("ShellSyntax", ["Signatures", "Wording"]),
         labs.module("LabShell", ["LabSandbox", "ShellSyntax", "DataFiles"]),
-        labs.module("DataFiles", ["BSON", "Hashing", "Wording", yams], optimisation: .speed),
-        labs.module("LabFormat", ["Assertions", "ShellSyntax", "DataFiles", "CCMark", yams]),
+        labs.module("DataFiles", ["BSON", "Hashing", "Wording", "CYAML"], optimisation: .speed),
+        labs.module("LabFormat", ["Assertions", "ShellSyntax", "DataFiles", "CCMark"]),
         labs.module("LabEngine", ["LabFormat", "LabShell", "SystemIO"]),
         labs.module("LabLibrary", ["LabEngine", "SystemIO", "CBundle"]),
         labs.cModule("CBundle", ["CEmbeddedLabs", "CBuildInfo"]),
@@ -261,6 +259,7 @@ let package = Package(
         system.cLibrary("CCMark", pkgConfig: "libcmark", debian: "libcmark-dev"),
         system.cLibrary("CEditLine", pkgConfig: "libedit", debian: "libedit-dev"),
         system.cLibrary("CSQLite", pkgConfig: "sqlite3", debian: "libsqlite3-dev"),
+        system.cLibrary("CYAML", pkgConfig: "yaml-0.1", debian: "libyaml-dev"),
         system.cLibrary("CZlib", pkgConfig: "zlib", debian: "zlib1g-dev"),
         system.cLibrary("CArchive", debian: "libarchive-dev"),
         system.cLibrary("CCurl", debian: "libcurl4-openssl-dev"),

@@ -30,7 +30,7 @@ def test_copyright_has_the_notices_of_the_linked_code(installed, linked):
     assert {name for name in sections if " " not in name} == linked
     for name, notice in [
         ("Swift's standard library", "Runtime Library Exception"), ("ICU", "UNICODE LICENSE"),
-        ("LibYAML", "Kirill Simonov"), ("CNIOLLHTTP", "Fedor Indutny"), ("hummingbird", "The Hummingbird Project"),
+        ("CNIOLLHTTP", "Fedor Indutny"), ("hummingbird", "The Hummingbird Project"),
         ("tables of case folding", "Unicode, Inc."), ("a table of time zones", "public domain"),
     ]:
         assert any(title.startswith(name) and notice in body for title, body in sections.items()), name

@@ -16,7 +16,7 @@ PACKAGES = {
     "libcmark-dev": "pc/libcmark", "libcurl4-openssl-dev": "include/curl/curl.h", "libedit-dev": "pc/libedit",
     "libjemalloc2": "lib/libjemalloc.so.2", "libpq-dev": "include/postgresql/libpq-fe.h",
     "libsqlite3-dev": "pc/sqlite3", "libssl-dev": "include/openssl/core_names.h", "pkg-config": "bin/pkg-config",
-    "zlib1g-dev": "pc/zlib",
+    "libyaml-dev": "pc/yaml-0.1", "zlib1g-dev": "pc/zlib",
 }
 
 APT_GET = """

@@ -37,7 +37,7 @@ def test_has_the_licences_of_the_program_and_its_libraries(wheel):
         (licences,) = [archive.read(name) for name in names if name.endswith(".dist-info/licenses/copyright")]
     assert licences.startswith((ROOT / "LICENSE").read_bytes())
     notices = {name.rpartition("/")[2] for name in names if "/libraries/" in name}
-    assert {"libarchive-dev", "libedit2", "libnettle8", "libsqlite3-0", "README"} <= notices
+    assert {"libarchive-dev", "libedit2", "libnettle8", "libsqlite3-0", "libyaml-0-2", "README"} <= notices
 
 
 def test_pipx_installs_it_without_root(user, pipx_environment):

@@ -102,7 +102,7 @@ import Testing
     }
 
     @Test(arguments: [
-        ("LabFormat", "CCMark"), ("Benchmarks", "CPeerHeap"),
+        ("LabFormat", "CCMark"), ("DataFiles", "CYAML"), ("Benchmarks", "CPeerHeap"),
         ("LabLibrary", "CBundle"), ("LabServer", "CZlib"),
     ])
     func systemLibraryIsImportedInOneFile(module: String, library: String) throws {

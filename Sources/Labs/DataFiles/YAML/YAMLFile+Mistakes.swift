@@ -40,38 +40,6 @@ extension YAMLFile {
         return ":-[{,".unicodeScalars.contains(before) || ":]}".unicodeScalars.contains(after)
     }
 
-    /// Yams reports the first of two equal keys. This is the second, if the mapping has one key on each line.
-    static func repeatedKey(inMappingAt line: Int, column: Int, of text: String) -> DataProblem? {
-        let lines = lines(of: text)
-        let margins = lines.map { $0.prefix(max(column - 1, 0)).first { $0 != " " } }
-        let start = margins.prefix(line).lastIndex { $0 != nil && $0 != "#" } ?? 0
-        var keys: Set<[Unicode.Scalar]> = []
-        for index in lines.indices.dropFirst(start) where margins[index] == nil || index == start {
-            let rest = lines[index].dropFirst(max(column - 1, 0))
-            guard let first = rest.first, !" #-".unicodeScalars.contains(first), let colon = rest.firstIndex(of: ":"),
-                !keys.insert(Array(rest[..<colon])).inserted
-            else { continue }
-            let startsEntry =
-                margins[start] == "-" && lines[start].dropFirst(rest.startIndex).starts(with: rest[...colon])
-            return DataProblem(
-                line: index + 1, column: column, "Duplicate key `\(String(String.UnicodeScalarView(rest[..<colon])))`",
-                startsEntry
-                    ? "Begin each entry of a list with a dash, aligned with the one above" : "Remove one of them")
-        }
-        return nil
-    }
-
-    static func controlCharacter(_ code: Int32, in text: String) -> DataProblem? {
-        for (number, line) in zip(1..., lines(of: text)) {
-            guard let index = line.firstIndex(where: { $0.value == code }) else { continue }
-            let digits = String(code, radix: 16, uppercase: true)
-            let name = "U+" + String(repeating: "0", count: max(4 - digits.count, 0)) + digits
-            return DataProblem(
-                line: number, column: index + 1, "The control character \(name) is not allowed", "Delete it")
-        }
-        return nil
-    }
-
     /// Without a byte order mark at the start, and without carriage returns.
     private static func lines(of text: String) -> [[Unicode.Scalar]] {
         text.unicodeScalars.drop { $0 == "\u{FEFF}" }.split(separator: "\n", omittingEmptySubsequences: false)

@@ -1,51 +1,57 @@
-import Yams
-
-/// Parses the YAML of a Compose file or a rule file, which, unlike a lab's, can have aliases and merge keys.
+/// Reads the YAML of a Compose, rule or configuration file, which, unlike a lab's, can have aliases and merge keys.
 ///
 /// The `offset` of each value is its line.
 package struct YAMLFile {
     /// The size of the file with its aliases expanded.
     package static let maxExpandedBytes: Int = 1 << 20
     private static let maxDepth: Int = 20
-    /// Hides aliases from Yams, which can take exponential time to hash them.
-    private static let star: String = "\u{E000}"
 
+    private let keepsAllKeys: Bool
     private var anchors: [String: (value: YAMLValue, bytes: Int)] = [:]
     private var bytes: Int = 0
 
-    package static func parse(_ text: String) throws(DataProblem) -> YAMLValue? {
-        do {
-            let parser = try Parser(yaml: text.replacing("*", with: star), resolver: .basic, encoding: .utf8)
-            // Yams frees anchors with their parser.
-            defer { withExtendedLifetime(parser) {} }
-            var reader = YAMLFile()
-            return try parser.singleRoot().map { try reader.value($0, depth: 0) }
+    /// - Parameter keepsAllKeys: Whether a key may be repeated, and `<<` is an ordinary key.
+    package static func parse(_ text: String, keepsAllKeys: Bool = false) throws(DataProblem) -> YAMLValue? {
+        do throws(DataProblem) {
+            guard let root = try root(of: text) else { return nil }
+            var reader = YAMLFile(keepsAllKeys: keepsAllKeys)
+            return try reader.value(root, depth: 0)
         } catch {
-            let problem = error as? DataProblem ?? YAMLMistake.problem(error, in: text)
-            throw invisibleCharacter(in: text, upTo: problem.line) ?? problem
+            throw invisibleCharacter(in: text, upTo: error.line) ?? error
         }
     }
 
-    private mutating func value(_ node: Yams.Node, depth: Int) throws -> YAMLValue {
-        let (line, start) = (node.mark?.line ?? 1, bytes)
+    private static func root(of text: String) throws(DataProblem) -> YAMLNode? {
+        do {
+            return try YAMLNode.parse(text)
+        } catch {
+            throw DataProblem(line: error.mark.line, column: error.mark.column, error.message, error.remedy)
+        }
+    }
+
+    private mutating func value(_ node: YAMLNode, depth: Int, isListEntry: Bool = false) throws(DataProblem)
+        -> YAMLValue
+    {
+        let (line, start) = (node.mark.line, bytes)
         guard depth <= Self.maxDepth else {
             throw DataProblem(line: line, "This value is nested too deeply", "Reduce the nesting")
         }
         let content: YAMLValue.Content
-        switch node {
-        case .scalar(let scalar) where scalar.style == .plain && scalar.string.hasPrefix(Self.star):
-            let name = String(scalar.string.dropFirst())
+        switch node.content {
+        case .alias(let name):
             guard let anchor = anchors[name] else {
                 throw DataProblem(line: line, "The alias `*\(name)` has no anchor", "Define `&\(name)` above it")
             }
             bytes += anchor.bytes
             content = anchor.value.content
-        case .scalar(let scalar):
-            bytes += scalar.string.utf8.count
-            content = .scalar(scalar.string.replacing(Self.star, with: "*"), isPlain: scalar.style == .plain)
-        case .sequence(let items): content = .sequence(try items.map { try self.value($0, depth: depth + 1) })
-        case .mapping(let mapping): content = .mapping(try entries(mapping, depth: depth + 1))
-        case .alias: content = .refused
+        case .scalar(let text, let isPlain):
+            bytes += text.utf8.count
+            content = .scalar(text, isPlain: isPlain)
+        case .sequence(let nodes):
+            var items: [YAMLValue] = []
+            for item in nodes { items.append(try value(item, depth: depth + 1, isListEntry: true)) }
+            content = .sequence(items)
+        case .mapping(let pairs): content = .mapping(try entries(pairs, depth: depth + 1, isListEntry: isListEntry))
         }
         bytes += 1
         guard bytes <= Self.maxExpandedBytes else {
@@ -54,27 +60,36 @@ package struct YAMLFile {
                 "With its aliases expanded, the file exceeds the limit of \(Self.maxExpandedBytes >> 20) MiB",
                 "Use fewer aliases")
         }
-        let value = YAMLValue(content: content, offset: line, column: node.mark?.column ?? 1)
-        if let name = node.anchor?.rawValue { anchors[name] = (value, bytes - start) }
+        let value = YAMLValue(content: content, offset: line, column: node.mark.column)
+        if let name = node.anchor { anchors[name] = (value, bytes - start) }
         return value
     }
 
-    private mutating func entries(_ mapping: Yams.Node.Mapping, depth: Int) throws -> [YAMLEntry] {
+    private mutating func entries(
+        _ pairs: [(key: YAMLNode, value: YAMLNode)], depth: Int, isListEntry: Bool
+    ) throws(DataProblem) -> [YAMLEntry] {
         var (own, merged) = ([YAMLEntry](), [YAMLEntry]())
-        for (keyNode, node) in mapping {
-            let (key, item) = (try value(keyNode, depth: depth), try value(node, depth: depth))
+        var keys: Set<String> = []
+        for pair in pairs {
+            let (key, item) = (try value(pair.key, depth: depth), try value(pair.value, depth: depth))
             guard let name = key.text else {
                 let remedy = key.isMapping ? "Put a value that starts with `{{` in quotes" : "Write `key: value`"
                 throw DataProblem(line: key.offset, "A key must be a word", remedy)
             }
-            if name == "<<" {
+            guard keepsAllKeys || keys.insert(name).inserted else {
+                let lacksDash = isListEntry && name == own.first?.key
+                throw DataProblem(
+                    line: key.offset, column: key.column, "Duplicate key `\(name)`",
+                    lacksDash
+                        ? "Begin each entry of a list with a dash, aligned with the one above" : "Remove one of them")
+            }
+            if name == "<<", !keepsAllKeys {
                 merged += (item.items ?? [item]).flatMap(\.entries)
             } else {
                 own.append(YAMLEntry(key: name, keyOffset: key.offset, value: item))
             }
         }
-        var keys: Set<String> = []
-        return (own + merged).filter { keys.insert($0.key).inserted }
+        return own + merged.filter { keys.insert($0.key).inserted }
     }
 }
 

@@ -1,45 +1,45 @@
-import Yams
-
 /// An error of libyaml in plain words.
-package struct YAMLMistake {
+package struct YAMLMistake: Error {
     package let message: String
     package let remedy: String
-    /// Whether to report the position of the error's context instead of its own.
-    package let isAtContext: Bool
-    package let isAlias: Bool
+    package let mark: YAMLNode.Mark
+    /// Whether an unquoted value contains a colon.
+    package private(set) var isColonInValue: Bool = false
 
-    private static let alias: String = "undefined alias"
-    private static let unreadable: DataProblem = DataProblem("Invalid YAML", "Remove any control characters")
+    private static let colonInValue: String = "mapping values are not allowed"
 
-    package init(problem: String, context: String) {
-        let row = Self.table.first { problem.contains($0.0) || context.contains($0.0) }
-        message = row?.1 ?? "Invalid YAML: \(problem)"
-        remedy = row?.2 ?? "Write lines of `key: value`"
-        isAtContext = row?.3 ?? false
-        isAlias = row?.0 == Self.alias
+    init(_ message: String, _ remedy: String, at mark: YAMLNode.Mark) {
+        self.message = message
+        self.remedy = remedy
+        self.mark = mark
     }
 
-    static func problem(_ error: any Error, in text: String) -> DataProblem {
-        switch error as? YamlError {
-        case .scanner(let context, let problem, let mark, _), .parser(let context, let problem, let mark, _),
-            .composer(let context, let problem, let mark, _):
-            let mistake = YAMLMistake(problem: problem, context: context?.text ?? "")
-            let place = mistake.isAtContext ? context?.mark ?? mark : mark
-            return DataProblem(line: place.line, column: place.column, mistake.message, mistake.remedy)
-        case .duplicatedKeysInMapping(let names, let context):
-            return YAMLFile.repeatedKey(inMappingAt: context.mark.line, column: context.mark.column, of: text)
-                ?? DataProblem(line: context.mark.line, "Duplicate key `\(names.first ?? "")`", "Remove one of them")
-        case .reader(_, _, let code, _): return YAMLFile.controlCharacter(code, in: text) ?? unreadable
-        default: return unreadable
+    /// libyaml has no codes for its problems, so they are recognised by their texts.
+    init(problem: String, at mark: YAMLNode.Mark, context: (text: String, mark: YAMLNode.Mark)?) {
+        let texts = problem + "\n" + (context?.text ?? "")
+        guard let (part, message, remedy, isAtContext) = Self.table.first(where: { texts.firstRange(of: $0.0) != nil })
+        else {
+            self.init("Invalid YAML: \(problem)", "Write lines of `key: value`", at: mark)
+            return
         }
+        self.init(message, remedy, at: isAtContext ? context?.mark ?? mark : mark)
+        isColonInValue = part == Self.colonInValue
+    }
+
+    init(controlCharacter code: Int32, after text: some Collection<UInt8>) {
+        let lines = text.split(separator: ASCII.lineFeed, omittingEmptySubsequences: false)
+        let column = lines.last.map { String(decoding: $0, as: UTF8.self).unicodeScalars.count } ?? 0
+        let digits = String(code, radix: 16, uppercase: true)
+        let name = "U+" + String(repeating: "0", count: max(4 - digits.count, 0)) + digits
+        let mark = YAMLNode.Mark(line: lines.count, column: column + 1)
+        self.init("The control character \(name) is not allowed", "Delete it", at: mark)
     }
 
     /// Part of libyaml's problem or context, message, remedy, and whether to report the context's position.
     private static let table: [(String, String, String, Bool)] = [
-        (alias, "A value that starts with `*` is read as a YAML alias", "Put the value in quotes", false),
-        ("Maximum nesting level", "This value is nested too deeply", "Reduce the nesting", false),
+        ("scanning an alias", "A value that starts with `*` is read as a YAML alias", "Put the value in quotes", true),
         (
-            "mapping values are not allowed", "An unquoted value cannot contain a colon followed by a space",
+            colonInValue, "An unquoted value cannot contain a colon followed by a space",
             "Put the whole value in quotes", false
         ),
         (
@@ -70,7 +70,6 @@ package struct YAMLMistake {
             "did not find expected '-' indicator", "Expected a list entry on this line",
             "Start each entry with `- `, at the same indentation", false
         ),
-        ("another document", "A second YAML document starts here", "Remove the line `---`", false),
         (
             "unknown escape character", "Unknown YAML escape sequence", "Put the value in single quotes",
             false

@@ -1,6 +1,4 @@
-import Yams
-
-/// YAML in which keys and values that Yams cannot read are hidden, so that the rest can be parsed.
+/// YAML in which unquoted values that are not valid YAML are hidden, so that the rest can be parsed.
 ///
 /// They are overwritten with as many private-use characters, so that positions stay valid; the first character identifies
 /// the hidden text.
@@ -15,22 +13,6 @@ struct HiddenText {
     init(_ text: String) {
         self.text = text
         maximum = text.utf8.count > 16_384 ? 2 : 32
-    }
-
-    /// Hides the key at a mark; false if that cannot be done.
-    mutating func hideKey(at mark: Mark) -> Bool {
-        edit { lines in
-            guard lines.indices.contains(mark.line - 1) else { return nil }
-            let line = lines[mark.line - 1]
-            var start = mark.column - 1
-            guard line.indices.contains(start) else { return nil }
-            let isQuoted = line[start] == "\"" || line[start] == "'"
-            let closing: Unicode.Scalar = isQuoted ? line[start] : ":"
-            if isQuoted { start += 1 }
-            var end = line[start...].firstIndex(of: closing) ?? line.endIndex
-            while !isQuoted, end > start, line[end - 1] == " " { end -= 1 }
-            return end > start ? [(mark.line - 1, start..<end)] : nil
-        }
     }
 
     /// Hides the value of the `key: value` on a line; false if there is none, or if it is a mapping or a list.
@@ -76,7 +58,7 @@ struct HiddenText {
         return numbers
     }
 
-    /// The original of a hidden key or value; nil for any other text.
+    /// The original of a hidden value; nil for any other text.
     func original(of text: String) -> String? {
         guard let first = text.unicodeScalars.first, first.value >= Self.firstMark else { return nil }
         let index = Int(first.value - Self.firstMark)

@@ -1,5 +1,4 @@
 import DataFiles
-import Yams
 
 /// Parses YAML inside a lab.
 struct YAMLReader {
@@ -31,45 +30,41 @@ struct YAMLReader {
     }
 
     private func root() -> YAMLValue? {
-        guard YAMLAliases.report(in: excerpt, findings: findings) else { return nil }
         do {
-            // Yams frees anchors with their parser.
-            let (node, parser, hidden) = try compose()
-            return withExtendedLifetime(parser) {
-                guard let node else { return nil }
-                return value(node, depth: 0, hidden: hidden)
-            }
+            let (node, hidden) = try compose()
+            return node.map { value($0, depth: 0, hidden: hidden) }
         } catch {
-            YAMLProblem.report(error, in: excerpt, offset: offset(of:), findings: findings)
+            report(error)
             return nil
         }
     }
 
     /// Parses repeatedly, correcting or hiding what cannot be read, until it succeeds or nothing more can be fixed.
-    private func compose() throws -> (Yams.Node?, Parser, HiddenText) {
+    private func compose() throws(YAMLMistake) -> (YAMLNode?, HiddenText) {
         let spelling = YAMLSpelling(excerpt.text)
         var hidden = HiddenText(excerpt.text)
         var isCorrected = spelling.mistakes.isEmpty
         var hidesExpressions = !expressions.isEmpty
         if !isCorrected, spelling.changesKeys { correct(&hidden, spelling, &isCorrected) }
         while true {
-            let parser = try Parser(yaml: hidden.text, resolver: .basic, encoding: .utf8)
             do {
-                return (try parser.singleRoot(), parser, hidden)
-            } catch let error as YamlError {
-                if case .duplicatedKeysInMapping(_, let context) = error {
-                    guard hidden.hideKey(at: context.mark) else { throw error }
-                } else if !isCorrected {
+                return (try YAMLNode.parse(hidden.text), hidden)
+            } catch {
+                if !isCorrected {
                     correct(&hidden, spelling, &isCorrected)
                 } else if hidesExpressions {
                     hidesExpressions = false
                     _ = hidden.hideValues(of: expressions)
                 } else {
-                    guard let line = YAMLProblem.lineOfColon(error), hidden.hideValue(onLine: line) else { throw error }
-                    YAMLProblem.report(error, in: excerpt, offset: offset(of:), findings: findings)
+                    guard error.isColonInValue, hidden.hideValue(onLine: error.mark.line) else { throw error }
+                    report(error)
                 }
             }
         }
+    }
+
+    private func report(_ mistake: YAMLMistake) {
+        findings.report(.yamlSyntax, at: offset(of: mistake.mark), mistake.message, mistake.remedy)
     }
 
     /// Switches to the corrected text, and reports the mistakes.
@@ -81,72 +76,56 @@ struct YAMLReader {
         }
     }
 
-    private func value(_ node: Yams.Node, depth: Int, hidden: HiddenText) -> YAMLValue {
-        let place = node.mark.map(offset(of:)) ?? excerpt.offset
+    private func value(_ node: YAMLNode, depth: Int, hidden: HiddenText) -> YAMLValue {
+        let place = offset(of: node.mark)
         if let refusal = refusal(of: node, depth: depth) {
             findings.report(refusal.rule, at: place, refusal.message, refusal.remedy)
             return YAMLValue(content: .refused, offset: place)
         }
-        switch node {
-        case .scalar(let scalar):
-            if let original = hidden.original(of: scalar.string) {
+        switch node.content {
+        case .scalar(let text, let isPlain):
+            if let original = hidden.original(of: text) {
                 return YAMLValue(content: .scalar(original, isPlain: false), offset: place)
             }
-            return YAMLValue(content: .scalar(scalar.string, isPlain: scalar.style == .plain), offset: place)
+            return YAMLValue(content: .scalar(text, isPlain: isPlain), offset: place)
         case .sequence(let items):
             let values = items.map { value($0, depth: depth + 1, hidden: hidden) }
             return YAMLValue(content: .sequence(values), offset: place)
-        case .mapping(let mapping):
-            return YAMLValue(content: .mapping(entries(mapping, depth: depth, hidden: hidden)), offset: place)
-        case .alias:
+        case .mapping(let pairs):
+            return YAMLValue(content: .mapping(entries(pairs, depth: depth, hidden: hidden)), offset: place)
+        case .alias(let name):
+            findings.report(
+                .yamlAlias, at: place, "`*\(name)` is a YAML alias, which is not supported",
+                "Repeat the value instead, or put the text in quotes")
             return YAMLValue(content: .refused, offset: place)
         }
     }
 
-    private func refusal(of node: Yams.Node, depth: Int) -> (rule: Rule, message: String, remedy: String)? {
+    private func refusal(of node: YAMLNode, depth: Int) -> (rule: Rule, message: String, remedy: String)? {
         if node.anchor != nil {
             return (.yamlAlias, "YAML anchors (&name) are not supported", "Repeat the value instead")
         }
         if depth > Self.maximumDepth {
             return (.yamlDepth, "This value is nested more than \(Self.maximumDepth) levels deep", "Reduce the nesting")
         }
-        let tag: String
-        switch node {
-        case .scalar(let scalar):
-            // Yams gives text in quotation marks the tag of a string.
-            let isQuoted = scalar.style != .plain && scalar.tag.rawValue == Tag.Name.str.rawValue
-            tag = isQuoted ? "" : scalar.tag.rawValue
-        case .sequence(let items): tag = items.tag.rawValue
-        case .mapping(let mapping): tag = mapping.tag.rawValue
-        case .alias: return (.yamlAlias, "YAML aliases (*name) are not supported", "Repeat the value instead")
-        }
-        if !tag.isEmpty {
-            return (
-                .yamlTag, "The tag `\(tag.replacing("tag:yaml.org,2002:", with: "!!"))` is not supported",
-                "Remove it: every value is read as text"
-            )
-        }
-        return nil
+        guard let tag = node.tag?.replacing("tag:yaml.org,2002:", with: "!!") else { return nil }
+        if tag == "!!str", case .scalar(_, isPlain: false) = node.content { return nil }
+        return (.yamlTag, "The tag `\(tag)` is not supported", "Remove it: every value is read as text")
     }
 
-    private func entries(_ mapping: Yams.Node.Mapping, depth: Int, hidden: HiddenText) -> [YAMLEntry] {
+    private func entries(_ pairs: [(key: YAMLNode, value: YAMLNode)], depth: Int, hidden: HiddenText) -> [YAMLEntry] {
         var entries: [YAMLEntry] = []
-        let repeated = mapping.compactMap { key, _ in key.scalar.flatMap { hidden.original(of: $0.string) } }
-        for (key, item) in mapping {
-            let place = key.mark.map(offset(of:)) ?? excerpt.offset
-            guard let scalar = key.scalar else {
-                findings.report(
-                    .value, at: place, "A key must be a word, not \(key.mapping != nil ? "a mapping" : "a list")",
-                    "Write `key: value`")
+        var names: Set<String> = []
+        for (key, item) in pairs {
+            let place = offset(of: key.mark)
+            guard case .scalar(let text, _) = key.content else {
+                findings.report(.value, at: place, "A key must be a word, not \(key.kindName)", "Write `key: value`")
                 continue
             }
-            let isHidden = hidden.original(of: scalar.string) != nil
-            let name = hidden.original(of: scalar.string) ?? scalar.string
-            let isLater = isHidden ? entries.contains { $0.key == name } : repeated.contains(name)
-            if isLater {
-                findings.report(
-                    .yamlDuplicateKey, at: place, "Duplicate key `\(name)`", "Remove one of them")
-                if entries.contains(where: { $0.key == name }) { continue }
+            let name = hidden.original(of: text) ?? text
+            guard names.insert(name).inserted else {
+                findings.report(.yamlDuplicateKey, at: place, "Duplicate key `\(name)`", "Remove one of them")
+                continue
             }
             entries.append(
                 YAMLEntry(key: name, keyOffset: place, value: value(item, depth: depth + 1, hidden: hidden)))
@@ -155,7 +134,7 @@ struct YAMLReader {
     }
 
     /// The offset in the file of a mark, whose column counts Unicode scalars.
-    private func offset(of mark: Mark) -> Int {
+    private func offset(of mark: YAMLNode.Mark) -> Int {
         let range = findings.source.line(excerpt.line + mark.line - 1)
         var at = range.lowerBound
         var left = mark.column - 1
@@ -171,31 +150,13 @@ struct YAMLReader {
     }
 }
 
-/// Rejects aliases before parsing: expanding them can take exponential time.
-enum YAMLAliases {
-    /// Reports the first alias of an anchor; false if there is one.
-    static func report(in excerpt: Excerpt, findings: Findings) -> Bool {
-        let bytes = Array(excerpt.text.utf8)
-        guard bytes.contains(Byte.ampersand), bytes.contains(Byte.star) else { return true }
-        let anchors = Set(words(after: Byte.ampersand, in: bytes).map(\.name))
-        guard let alias = words(after: Byte.star, in: bytes).first(where: { anchors.contains($0.name) }) else {
-            return true
-        }
-        findings.report(
-            .yamlAlias, at: excerpt.offset + alias.offset, "`*\(alias.name)` is a YAML alias, which is not supported",
-            "Repeat the value instead")
-        return false
-    }
-
-    private static func words(after mark: UInt8, in bytes: [UInt8]) -> [(name: String, offset: Int)] {
-        let before: [UInt8] = [
-            Byte.space, Byte.tab, Byte.newline, UInt8(ascii: "["), UInt8(ascii: ","), Byte.openBrace,
-        ]
-        let ends = before + [UInt8(ascii: "]"), Byte.closeBrace]
-        return bytes.indices.compactMap { index in
-            guard bytes[index] == mark, index == 0 || before.contains(bytes[index - 1]) else { return nil }
-            let name = bytes[(index + 1)...].prefix { !ends.contains($0) }
-            return name.isEmpty ? nil : (String(decoding: name, as: UTF8.self), index)
+extension YAMLNode {
+    fileprivate var kindName: String {
+        switch content {
+        case .scalar: "a string"
+        case .sequence: "a list"
+        case .mapping: "a mapping"
+        case .alias: "an alias"
         }
     }
 }
