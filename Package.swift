@@ -198,7 +198,7 @@ let package = Package(
         labs.tests("LabLibraryTests", ["LabLibrary"]),
         labs.tests("LimitTests", ["LabFormat", "LabShell"]),
 
-        pictures.module("LabViews", ["LabSandbox"]),
+        pictures.module("LabViews", ["LabSandbox", "CWideChar"]),
         pictures.module("Scenes", ["LabViews"]),
         pictures.module("LabScenes", ["LabEngine", "Scenes"]),
         pictures.module("LabMarkup", ["LabScenes"]),
@@ -266,6 +266,7 @@ let package = Package(
         system.cLibrary("CMongoC"),
         system.cLibrary("COpenSSL", debian: "libssl-dev"),
         system.cLibrary("CPostgres", debian: "libpq-dev"),
+        system.cLibrary("CWideChar"),
         system.cModule("CBuildInfo", settings: [.define("SHARDLAB_COMMIT", to: "\"\(commit)\"")]),
         system.cModule("CPeerHeap"),
         system.tests("SystemIOTests", ["SystemIO"]),

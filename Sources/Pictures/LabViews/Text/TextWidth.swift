@@ -1,3 +1,6 @@
+import CWideChar
+import Glibc
+
 /// The width of a text in terminal cells.
 package enum TextWidth {
     /// Colour sequences from `Surface.paint` take no cells.
@@ -24,17 +27,15 @@ package enum TextWidth {
         return scalars.map(cells).max() ?? 0
     }
 
+    /// `wcwidth` knows only ASCII in the default locale, and the user's may not be installed.
+    nonisolated(unsafe) private static let locale: locale_t? = newlocale(LC_CTYPE_MASK, "C.UTF-8", nil)
+
     private static func cells(_ scalar: Unicode.Scalar) -> Int {
-        switch scalar.value {
-        case 0x00...0x1F, 0x7F...0x9F: 0
-        case 0x0300...0x036F, 0x0483...0x0489, 0x0591...0x05BD, 0x0610...0x061A, 0x064B...0x065F: 0
-        case 0x1AB0...0x1AFF, 0x1DC0...0x1DFF, 0x200B...0x200F, 0x2060...0x2064, 0x20D0...0x20FF: 0
-        case 0xFE00...0xFE0F, 0xFE20...0xFE2F: 0
-        case 0x1100...0x115F, 0x2E80...0x303E, 0x3041...0xA4CF, 0xAC00...0xD7A3: 2
-        case 0xF900...0xFAFF, 0xFE30...0xFE6F, 0xFF00...0xFF60, 0xFFE0...0xFFE6: 2
-        case 0x1F300...0x1F64F, 0x1F680...0x1F6FF, 0x1F900...0x1F9FF, 0x20000...0x3FFFD: 2
-        default: 1
-        }
+        let previous = uselocale(locale)
+        defer { uselocale(previous) }
+        let width = Int(wcwidth(wchar_t(scalar.value)))
+        guard width < 0 else { return width }
+        return scalar.properties.generalCategory == .control ? 0 : 1
     }
 }
 
