@@ -232,7 +232,7 @@ let package = Package(
             linkerSettings: [staticSwiftLibraries]),
         apps.module("LabTerminal", ["Grading", "LabScenes", "LabDrivers", "CEditLine"], optimisation: .off),
         apps.module("LabHosting", ["Classroom", "LabScenes"]),
-        apps.module("LabServer", ["LabHosting", "LabTerminal", "LabMarkup", "PageAssets", "Grading", "CZlib"] + web),
+        apps.module("LabServer", ["LabHosting", "LabTerminal", "LabMarkup", "PageAssets", "Grading"] + web),
         apps.module("LabSites", ["LabServer", "Authoring"] + web, optimisation: .off),
         apps.module("StaticPages", ["Grading", "LabMarkup", "PageAssets"], optimisation: .off),
         apps.module("PageAssets", ["Scenes", "SystemIO", "CEmbeddedAssets"], optimisation: .off),

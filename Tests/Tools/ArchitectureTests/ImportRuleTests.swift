@@ -103,7 +103,7 @@ import Testing
 
     @Test(arguments: [
         ("LabFormat", "CCMark"), ("DataFiles", "CYAML"), ("Benchmarks", "CPeerHeap"),
-        ("LabLibrary", "CBundle"), ("LabServer", "CZlib"),
+        ("LabLibrary", "CBundle"), ("SystemIO", "CZlib"),
     ])
     func systemLibraryIsImportedInOneFile(module: String, library: String) throws {
         let files = try imports(of: module).filter { $0.module == library }

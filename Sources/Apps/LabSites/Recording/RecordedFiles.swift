@@ -18,7 +18,9 @@ struct RecordedFiles {
         let name = String(SHA256Text.of(text).prefix(16))
         let path = "data/\(name).gz"
         guard contents[path] == nil else { return name }
-        guard let bytes = Deflate.gzip(text) else { throw PlainError("There is not enough memory for the recording.") }
+        guard let bytes = Array(text.utf8).withUnsafeBytes({ Gzip.compress($0, level: .smallest) }) else {
+            throw PlainError("There is not enough memory for the recording.")
+        }
         contents[path] = bytes
         return name
     }

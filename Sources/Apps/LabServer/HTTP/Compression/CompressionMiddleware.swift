@@ -2,6 +2,7 @@ import HTTPTypes
 package import Hummingbird
 import LabHosting
 import NIOCore
+import SystemIO
 
 /// Compresses text responses with gzip if the browser accepts it.
 struct CompressionMiddleware: RouterMiddleware {
@@ -32,9 +33,9 @@ struct CompressionMiddleware: RouterMiddleware {
     /// Replies to inputs are by far the most frequent, so they take the fastest level.
     private func compress(_ body: ByteBuffer, for request: Request) async -> ByteBuffer? {
         if body.readableBytes <= Self.maxInlineBytes {
-            return Deflate.gzip(body, level: request.method == .get ? .standard : .fastest)
+            return body.gzipped(level: request.method == .get ? .standard : .fastest)
         }
-        return await pool.run(for: request.headers[.cookie] ?? "") { Deflate.gzip(body, level: .standard) }
+        return await pool.run(for: request.headers[.cookie] ?? "") { body.gzipped(level: .standard) }
     }
 
     private static func isCompressible(_ response: Response) -> Bool {

@@ -1,6 +1,7 @@
 import HTTPTypes
 import Hummingbird
 import NIOCore
+import SystemIO
 
 /// Content that is sent many times, and so is compressed only once.
 struct StaticFile: Sendable {
@@ -11,7 +12,7 @@ struct StaticFile: Sendable {
     init(type: String, bytes: some Sequence<UInt8>, isCompressible: Bool = true) {
         self.type = type
         plain = ByteBuffer(bytes: bytes)
-        gzipped = isCompressible ? Deflate.gzip(plain, level: .smallest) : nil
+        gzipped = isCompressible ? plain.gzipped(level: .smallest) : nil
     }
 
     var memoryBytes: Int { plain.capacity + (gzipped?.capacity ?? 0) }
