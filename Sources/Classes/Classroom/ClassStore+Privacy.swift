@@ -1,6 +1,7 @@
 package import Foundation
 import SQLDatabase
 package import Storage
+import SystemIO
 
 /// Export and deletion for the instructor of one class. They never reveal or delete what belongs to another class.
 extension ClassStore {
@@ -125,10 +126,8 @@ extension ClassStore {
     }
 
     private static func json(_ value: some Encodable) throws(StoreError) -> Data {
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         do {
-            return try encoder.encode(value)
+            return try JSONEncoder.sorted().encode(value)
         } catch {
             throw .rejected("The data cannot be written as JSON.")
         }

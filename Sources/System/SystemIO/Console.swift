@@ -60,8 +60,6 @@ package enum Console {
 
     /// Prints a command's result as indented JSON with sorted keys.
     package static func printJSON(_ value: some Encodable) throws {
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
-        try print(String(decoding: try encoder.encode(value), as: UTF8.self))
+        try print(String(decoding: try JSONEncoder.sorted(isIndented: true).encode(value), as: UTF8.self))
     }
 }

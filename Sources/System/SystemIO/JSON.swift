@@ -16,11 +16,7 @@ package enum JSON: Sendable, Hashable {
     }
 
     /// The value encoded as JSON, with sorted keys.
-    package var data: Data {
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-        return (try? encoder.encode(self)) ?? Data("null".utf8)
-    }
+    package var data: Data { (try? JSONEncoder.sorted().encode(self)) ?? Data("null".utf8) }
 
     /// Null if this is not an object, or has no such field.
     package subscript(name: String) -> JSON {

@@ -1,5 +1,6 @@
 import Foundation
 import LabEngine
+import SystemIO
 
 /// The file that names a pack and states the version of its format.
 struct PackManifest: Equatable {

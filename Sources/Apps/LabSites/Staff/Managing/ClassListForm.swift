@@ -6,6 +6,7 @@ import LabEngine
 import LabServer
 import LabViews
 import Storage
+import SystemIO
 
 /// What an administrator does on the list of classes.
 struct ClassListForm {
