@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import LabFormat
@@ -9,7 +10,7 @@ import Testing
 struct SpecificationTests {
     private static let pages: [Specification] = Specification.pages.map { page in
         do {
-            if ProcessInfo.processInfo.environment["SHARDLAB_RECORD"] == "1" { try Specification(page).record() }
+            if Golden.isRecording { try Specification(page).record() }
             return try Specification(page)
         } catch {
             preconditionFailure("Cannot read \(page): \(error)")

@@ -4,12 +4,12 @@ import TestSupport
 import Testing
 
 @Suite struct ReferenceTests {
-    /// With SHARDLAB_WRITE_DOCS=1 it writes the pages instead.
+    /// With SHARDLAB_RECORD=1 it writes the pages instead.
     @Test func theShellReferenceMatchesTheMethodTables() throws {
         let pages = [("reference/Shell", Shell.reference())] + NamespacePage.all.map { ("shell/\($0.name)", $0.text) }
         for (path, text) in pages {
             let file = Checkout.root.appending(path: "Docs/\(path).md")
-            if ProcessInfo.processInfo.environment["SHARDLAB_WRITE_DOCS"] == "1" {
+            if Golden.isRecording {
                 try FileManager.default.createDirectory(
                     at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
                 try text.write(to: file, atomically: true, encoding: .utf8)

@@ -22,7 +22,7 @@ struct CommandReference {
         var blocks = [
             "# Commands",
             "<!-- Generated from the program by CommandReferenceTests. "
-                + "To update it, run that test with SHARDLAB_WRITE_DOCS=1. -->",
+                + "To update it, run that test with SHARDLAB_RECORD=1. -->",
             "`shardlab <command> --help` prints the same descriptions. "
                 + "The [environment variables](#environment-variables), "
                 + "[exit codes](#exit-codes) and [JSON output](#json-output) are at the end of this page.",

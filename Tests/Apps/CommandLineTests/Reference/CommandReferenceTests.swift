@@ -9,11 +9,11 @@ struct CommandReferenceTests {
     func pageIsCurrent() throws {
         let file = Checkout.root.appending(path: "Docs/reference/Commands.md")
         let generated = try CommandReference(Shardlab()).markdown
-        if ProcessInfo.processInfo.environment["SHARDLAB_WRITE_DOCS"] == "1" {
+        if Golden.isRecording {
             try Data(generated.utf8).write(to: file)
         }
         let isCurrent = try String(contentsOf: file, encoding: .utf8) == generated
-        #expect(isCurrent, "Run this test with SHARDLAB_WRITE_DOCS=1 to update the page.")
+        #expect(isCurrent, "Run this test with SHARDLAB_RECORD=1 to update the page.")
     }
 
     @Test("Describes the output of every command that has --json")
