@@ -11,7 +11,7 @@ import SystemIO
 import Wording
 
 /// The loop of a session at a terminal or in a script: reads a line, handles it, shows its effects.
-struct RunLoop {
+struct RunLoop: InputLoop {
     /// Opens another case of a puzzle, with the lines to show before it.
     typealias CaseOpener = (_ current: Session) throws -> (session: PersistedSession, notice: [String])
 
@@ -44,7 +44,7 @@ struct RunLoop {
     private var demo: Demo?
     /// What a failed editor has saved, by the number of its exercise in this step.
     private var drafts: [Int: String] = [:]
-    private var outcome = ScriptOutcome()
+    var outcome = ScriptOutcome()
 
     init(
         _ persisted: PersistedSession, library: LabSearchPath, display: any Display, reader: InputReader,
@@ -64,6 +64,11 @@ struct RunLoop {
         self.notice = notice
         held = CompletedParts.titles(in: persisted.session)
     }
+
+    var prompt: String { Prompt.text(persisted.session) }
+    var exits: ExitRequests { persisted.session.state.shell.exits }
+
+    func echo(_ line: String) throws { try display.echo(line, prompt: prompt) }
 
     /// Runs until the learner leaves or the script ends.
     mutating func run() throws -> PlayResult {
@@ -131,7 +136,7 @@ struct RunLoop {
         try display.show(effects, in: persisted.session, promptWidth: nil)
     }
 
-    private func next(from reader: InputReader, prompt: String) throws -> CompleteInput {
+    func next(from reader: InputReader, prompt: String) throws -> CompleteInput {
         let variables = persisted.session.state.shell.variableNames
         return try reader.next(
             prompt: prompt, isVariable: variables.contains, editsFile: persisted.session.step.editedFile != nil)
@@ -143,9 +148,7 @@ struct RunLoop {
         return isScript ? outcome.result : .success
     }
 
-    /// Handles a line, and returns false if it exits the session. `promptWidth` is the width of the prompt, if the line
-    /// is the last on the screen.
-    private mutating func handle(_ line: String, promptWidth: Int?, depth: Int = 0) throws -> Bool {
+    mutating func handle(_ line: String, promptWidth: Int?, depth: Int = 0) throws -> Bool {
         let session = persisted.session
         var typed = TypedLine(
             line, quizzes: session.step.quizzes.count, openQuiz: session.openQuiz, openExercise: openExercise,
@@ -167,13 +170,7 @@ struct RunLoop {
         case .view("another", _): try continueWithAnotherCase()
         case .view("wrong", let title): try play(wrongAnswer: title)
         case .view(let word, let argument): try showView(word, argument)
-        case .input(.command(let text)):
-            if let path = LoadCall.path(in: text) { return try play(script: path, depth: depth) }
-            try perform(.command(text), promptWidth: promptWidth)
-            if let code = persisted.session.state.shell.exits.code(since: session.state.shell.exits) {
-                if code != 0 { outcome.noteProblem() }
-                return false
-            }
+        case .input(.command(let text)): return try handle(command: text, promptWidth: promptWidth, depth: depth)
         case .input(.exercise(let number, let code)): try perform(.exercise(number, code), promptWidth: nil)
         case .input(.next) where !isScript && depth == 0 && !(display is JSONDisplay):
             if try offerRemainingCommands() { try perform(.next, promptWidth: nil) }
@@ -244,34 +241,6 @@ struct RunLoop {
         try display.showLines(surface().sentence(notice), word: "notice")
     }
 
-    private mutating func refuse(_ message: String) throws {
-        outcome.noteProblem()
-        try display.problem(message)
-    }
-
-    /// Handles a script's inputs as if they were typed, up to the first that fails. Returns false if one exits.
-    private mutating func play(script path: String, depth: Int) throws -> Bool {
-        let reader: InputReader
-        do throws(PlainError) {
-            reader = try LoadCall.reader(of: path, depth: depth)
-        } catch {
-            try refuse(error.message)
-            return true
-        }
-        while true {
-            let prompt = Prompt.text(persisted.session)
-            guard case .text(let line, _) = try next(from: reader, prompt: prompt) else { return true }
-            if line.allSatisfy(\.isWhitespace) { continue }
-            try display.echo(line, prompt: prompt)
-            let failures = outcome.failures
-            guard try handle(line, promptWidth: TextWidth.of(prompt), depth: depth + 1) else { return false }
-            if outcome.failures > failures {
-                try display.problem("\(path) stopped at its first error.")
-                return true
-            }
-        }
-    }
-
     /// Plays a wrong answer of the step as if it were typed, and checks it.
     private mutating func play(wrongAnswer title: String) throws {
         switch WrongAnswer.moves(title, in: persisted.session) {
@@ -327,9 +296,12 @@ struct RunLoop {
     }
 
     private mutating func echoed(_ input: Input) throws {
-        let prompt = Prompt.text(persisted.session)
-        try display.echo(input.line(isOnlyQuestion: persisted.session.step.quizzes.count == 1), prompt: prompt)
+        try echo(input.line(isOnlyQuestion: persisted.session.step.quizzes.count == 1))
         try perform(input, promptWidth: TextWidth.of(prompt))
+    }
+
+    mutating func perform(command: String, promptWidth: Int?) throws {
+        try perform(.command(command), promptWidth: promptWidth)
     }
 
     private mutating func perform(_ input: Input, promptWidth: Int?) throws {

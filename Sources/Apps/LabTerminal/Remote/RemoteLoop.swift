@@ -4,7 +4,7 @@ import LabViews
 import SystemIO
 
 /// The loop of a shell on a real cluster. It has no session and no journal, so nothing can run an input again.
-struct RemoteLoop {
+struct RemoteLoop: InputLoop {
     let shell: RemoteShell
     let display: any Display
     let surface: () -> Surface
@@ -15,13 +15,14 @@ struct RemoteLoop {
     let canRedraw: Bool
     var outcome = ScriptOutcome()
 
-    private var prompt: String { "[real] \(TerminalText.cleanLine(shell.database))> " }
+    var prompt: String { "[real] \(TerminalText.cleanLine(shell.database))> " }
+    var exits: ExitRequests { shell.exits }
 
     mutating func run(_ reader: InputReader) throws -> PlayResult {
         var isRunning = true
         while isRunning {
             let prompt: String = prompt
-            switch try reader.next(prompt: prompt, isVariable: shell.variableNames.contains) {
+            switch try next(from: reader, prompt: prompt) {
             case .interrupted: continue
             case .end:
                 if !isScript { try display.showLines([""], word: "end") }
@@ -45,12 +46,15 @@ struct RemoteLoop {
         return isScript ? outcome.result : .success
     }
 
-    private func echo(_ line: String) throws {
+    func next(from reader: InputReader, prompt: String) throws -> CompleteInput {
+        try reader.next(prompt: prompt, isVariable: shell.variableNames.contains)
+    }
+
+    func echo(_ line: String) throws {
         if !line.allSatisfy(\.isWhitespace) { try display.echo(Secrets(in: line).redacted, prompt: prompt) }
     }
 
-    /// Returns false if the line exits the shell.
-    private mutating func handle(_ line: String, promptWidth: Int?, depth: Int) throws -> Bool {
+    mutating func handle(_ line: String, promptWidth: Int?, depth: Int) throws -> Bool {
         let typed = TypedLine(line)
         switch typed {
         case .empty: break
@@ -63,46 +67,13 @@ struct RemoteLoop {
             case .success(let lines): try display.showLines(lines, word: word)
             case .failure(let problem): try refuse(problem.message)
             }
-        case .input(.command(let text)):
-            if let path = LoadCall.path(in: text) { return try play(script: path, depth: depth) }
-            let exits: ExitRequests = shell.exits
-            try perform(text, promptWidth: promptWidth)
-            if let code = shell.exits.code(since: exits) {
-                if code != 0 { outcome.noteProblem() }
-                return false
-            }
+        case .input(.command(let text)): return try handle(command: text, promptWidth: promptWidth, depth: depth)
         case .input: try refuse(":undo is not available on a real cluster, where changes are permanent.")
         }
         return true
     }
 
-    private mutating func refuse(_ message: String) throws {
-        outcome.noteProblem()
-        try display.problem(message)
-    }
-
-    /// Runs a script's inputs up to the first that fails. Returns false if one exits the shell.
-    private mutating func play(script path: String, depth: Int) throws -> Bool {
-        let reader: InputReader
-        do throws(PlainError) {
-            reader = try LoadCall.reader(of: path, depth: depth)
-        } catch {
-            try refuse(error.message)
-            return true
-        }
-        let failures: Int = outcome.failures
-        while case .text(let line, _) = try reader.next(prompt: prompt, isVariable: shell.variableNames.contains) {
-            try echo(line)
-            guard try handle(line, promptWidth: TextWidth.of(prompt), depth: depth + 1) else { return false }
-            if outcome.failures > failures {
-                try display.problem("\(path) stopped at its first error.")
-                break
-            }
-        }
-        return true
-    }
-
-    private mutating func perform(_ source: String, promptWidth: Int?) throws {
+    mutating func perform(command source: String, promptWidth: Int?) throws {
         var width: Int? = promptWidth
         var failure: (any Error)?
         let show: (Output) -> Void = { [surface] output in
