@@ -85,7 +85,7 @@ package final class Archive {
         let size = Int(library.archive_entry_size(entry))
         try checkSize(adding: size)
         let name = Self.withNamesInUTF8 {
-            library.archive_entry_pathname(entry).map {
+            library.archive_entry_pathname(entry).flatMap {
                 EntryName.decoded(Array(UnsafeRawBufferPointer(start: $0, count: strlen($0))))
             }
         }
@@ -163,10 +163,8 @@ extension Archive {
 
 /// The names of an archive's entries.
 package enum EntryName {
-    /// Code page 437, from 0x80.
-    private static let upperHalf = Array(
-        ("ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐"
-            + "└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u{A0}").unicodeScalars)
+    /// Foundation has no name for it.
+    private static let codePage437: String.Encoding = String.Encoding(rawValue: 0x8000_0400)
 
     /// Metadata files created by the Finder, version control and similar tools.
     package static func isHidden(_ path: String) -> Bool {
@@ -175,9 +173,7 @@ package enum EntryName {
     }
 
     /// A zip name without the UTF-8 flag is in code page 437. Many programs write UTF-8 without setting the flag, though.
-    static func decoded(_ bytes: [UInt8]) -> String {
-        String(validating: bytes, as: UTF8.self)
-            ?? String(
-                String.UnicodeScalarView(bytes.map { $0 < 0x80 ? Unicode.Scalar($0) : upperHalf[Int($0) - 0x80] }))
+    static func decoded(_ bytes: [UInt8]) -> String? {
+        String(validating: bytes, as: UTF8.self) ?? String(bytes: bytes, encoding: codePage437)
     }
 }
