@@ -18,8 +18,12 @@ package enum Console {
 
     /// Discards the text if the reader of a pipe, such as `head`, has exited, so that the command keeps its exit status.
     package static func write(_ text: String) throws(PlainError) {
-        guard put(text, STDOUT_FILENO) || errno == EPIPE else {
-            throw PlainError("Cannot write to standard output: \(String(cString: strerror(errno))).")
+        do {
+            try FileHandle.standardOutput.write(contentsOf: Data(text.utf8))
+        } catch {
+            let code = Int32(((error as NSError).userInfo[NSUnderlyingErrorKey] as? NSError)?.code ?? Int(EIO))
+            guard code != EPIPE else { return }
+            throw PlainError("Cannot write to standard output: \(String(cString: strerror(code))).")
         }
     }
 
@@ -35,23 +39,7 @@ package enum Console {
 
     /// Writes `shardlab: message` to standard error. A failure is ignored, since it could not be reported anywhere.
     package static func printError(_ message: String) {
-        _ = put("shardlab: \(message)\n", STDERR_FILENO)
-    }
-
-    private static func put(_ text: String, _ descriptor: Int32) -> Bool {
-        var text = text
-        return text.withUTF8 { bytes in
-            var sent = 0
-            while sent < bytes.count {
-                let count = Foundation.write(descriptor, bytes.baseAddress! + sent, bytes.count - sent)
-                if count < 0 {
-                    if errno == EINTR { continue }
-                    return false
-                }
-                sent += count
-            }
-            return true
-        }
+        try? FileHandle.standardError.write(contentsOf: Data("shardlab: \(message)\n".utf8))
     }
 
     package static func print(_ lines: [String]) throws(PlainError) {
