@@ -102,8 +102,8 @@ import Testing
     }
 
     @Test(arguments: [
-        ("LabFormat", "CCMark"), ("Benchmarks", "CPeerHeap"),
-        ("LabLibrary", "CBundle"), ("LabServer", "CZlib"),
+        ("LabFormat", "CCMark"), ("DataFiles", "CYAML"), ("Benchmarks", "CPeerHeap"),
+        ("LabLibrary", "CBundle"), ("SystemIO", "CZlib"),
     ])
     func systemLibraryIsImportedInOneFile(module: String, library: String) throws {
         let files = try imports(of: module).filter { $0.module == library }
