@@ -4,22 +4,13 @@ package import Scenes
 import SimKernel
 
 extension Stage {
-    private static let maxEarlierCommands: Int = 2
-
     /// The chart below the scene. For a check's run, it plots what the task's quantity marks, if the scene measures that.
     package func chart(of playback: Playback) -> TimeChart {
         var data = playback.symptom ?? levels(of: playback)
         data.marks += playback.frames.compactMap { frame in
             frame.event.map { ChartData.Mark(time: frame.time, text: $0.name, detail: $0.sentence) }
         }
-        let commands = isCheck ? [] : actions.flatMap(\.marks)
-        let earlier = commands.prefix { $0.time < playback.start - 1 }
-        data.marks += earlier.suffix(Self.maxEarlierCommands).map { mark in
-            let detail = "At \(ChartAxis.clock(mark.time)): \(mark.detail)"
-            return ChartData.Mark(
-                time: playback.start - 1, text: mark.text + " (earlier)", kind: .command, detail: detail)
-        }
-        data.marks += commands.dropFirst(earlier.count)
+        if !isCheck { data.marks += actions.flatMap(\.marks).filter { $0.time >= playback.start - 1 } }
         let end = playback.start + max((playback.end - playback.start).rounded(.up), 1)
         return TimeChart(data, size: .strip, axis: ChartAxis(playback.start...end))
     }

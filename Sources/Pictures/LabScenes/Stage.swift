@@ -20,6 +20,9 @@ package struct Stage: Sendable {
     /// Whether it shows a check's run.
     private(set) var isCheck: Bool = false
 
+    /// When the run that it shows ends.
+    private var end: Micros
+    private var isMidRun: Bool = false
     private let hiddenMethods: [String]
     private let headlineNames: Set<String>
     private let isDemo: Bool
@@ -42,6 +45,7 @@ package struct Stage: Sendable {
         let sandbox = session.state.sandbox
         scene = view.type.init(showing: looksAhead ? sandbox.tracingNextRequests : sandbox, focus: view.focus)
         present = scene
+        end = sandbox.now
         goals = view.isStepScene ? quantities.map(SceneGoal.init) : []
         inputCount = session.journal.lines.count
         actions = session.actions.filter { $0.step == session.stepNumber }
@@ -51,6 +55,7 @@ package struct Stage: Sendable {
         handles = view.isStepScene ? session.handles : []
     }
 
+    package var hasHandles: Bool { !handles.isEmpty }
     package var showsRequests: Bool { scene is RequestsScene }
 
     /// Like `at`, but the scene of requests looks back on those of the last input, which runs again for that.
@@ -62,6 +67,7 @@ package struct Stage: Sendable {
     package func at(_ moment: DecidingMoment?) -> Stage {
         guard let sandbox = moment?.sandbox.value else { return self }
         var stage = self
+        stage.isMidRun = (end - sandbox.now).inSeconds >= 1
         stage.scene = type(of: scene).init(showing: showsRequests ? sandbox.tracingNextRequests : sandbox, focus: focus)
         return stage
     }
@@ -78,6 +84,7 @@ package struct Stage: Sendable {
         stage.focus.start = run.start
         stage.scene = kind.init(showing: session.state.sandbox, focus: stage.focus)
         stage.isCheck = true
+        stage.end = run.end
         stage.handles = []
         return stage
     }
@@ -94,6 +101,7 @@ package struct Stage: Sendable {
     /// The options with which `scene` is rendered.
     package func completing(_ options: RenderOptions, solved: SessionState?) -> RenderOptions {
         var options = completing(options, goals: goals)
+        options.isMidRun = isMidRun
         if let solved { options.target = type(of: scene).init(solved.sandbox, focus: focus) }
         return options
     }

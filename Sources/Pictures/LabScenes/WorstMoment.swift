@@ -13,9 +13,6 @@ struct WorstMoment {
         case missedGoal(excess: Double)
     }
 
-    /// These only grow, so they are highest when the failure is over.
-    private static let totals: Set<String> = ["failed", "lost"]
-
     private let stage: Stage
     private let goal: SceneGoal?
     private let maxExcess: Double
@@ -50,7 +47,8 @@ struct WorstMoment {
     private func evidence(in scene: any Scene) -> Evidence? {
         let level = scene.level
         if level?.isOver ?? false { return nil }
-        if let goal, let measure = goal.measure, !Self.totals.contains(measure) {
+        // A total is highest when the failure is over.
+        if let goal, let measure = goal.measure, !Headline.totals.contains(measure) {
             if let own = level?.measure == measure ? level : scene.level(of: measure) {
                 let excess = goal.isMinimum ? goal.limit - own.value : own.value - goal.limit
                 if excess > 0 { return .missedGoal(excess: min(excess, maxExcess)) }

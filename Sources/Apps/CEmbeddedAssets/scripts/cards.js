@@ -47,7 +47,7 @@ function beginStep(text) {
   // Advice below the tasks makes the pane shorter.
   resizing.disconnect()
   resizing.observe(text)
-  step = { text, order, reopened: new Set(), open: undefined, current: null, progress: progress() }
+  step = { text, order, reopened: new Set(), listsEarlier: false, open: undefined, current: null, progress: progress() }
 }
 
 // One line that stands for a card.
@@ -61,7 +61,8 @@ function title(card, isFolded) {
   if (!isFolded && card.querySelector('.question, .waiting-question')) return card.querySelector('[data-predict]') ? 'a prediction' : 'a question'
   const answer = [...card.querySelectorAll('[data-answer]')].map(line).join('\n') || null
   return answer ?? words('.editor-link b') ?? words('.prose > :is(h3, h4)') ?? words('.ask') ?? words('legend')
-    ?? (isFolded ? words('.line code:not(:has(input))') : null) ?? words('.try button') ?? words('p')?.split(/(?<=[.?!:]) /)[0] ?? line(card.querySelector('.pin :is(h3, figcaption)')) ?? words('') ?? ''
+    ?? (isFolded ? words('.line code:not(:has(input))') : null) ?? words('.try button') ?? words('p')?.split(/(?<=[.?!:]) /)[0] ?? line(card.querySelector('.pin :is(h3, figcaption)'))
+    ?? words(':is(figcaption, caption)') ?? words('') ?? ''
 }
 
 // A tick, a cross, or neither for a card that was skipped and for a prediction without a result.
@@ -81,13 +82,25 @@ function setButtons(container, buttons) {
   }))
 }
 
+// One link stands for the earlier cards, and lists them. The latest answer and failed commands keep their lines.
+function showEarlier(all) {
+  const past = showsAll ? [] : all.filter((card) => card.matches('[data-view=folded], [data-view=reopened]') && !card.hidden)
+  const answer = past.findLast((card) => isResult(card) || card.querySelector('[data-answer]'))
+  const listed = past.filter((card) => card !== answer && !('failed' in card.dataset))
+  for (const card of all) {
+    const [fold, isOpen] = [card.firstElementChild, card.dataset.view === 'reopened']
+    const hasLine = past.includes(card) && (step.listsEarlier || isOpen || !listed.includes(card))
+    setButtons(fold, hasLine ? [['fold', ('failed' in card.dataset ? 'Failed: ' : '') + title(card, true), mark(card)]] : [])
+    fold.firstChild?.setAttribute('aria-expanded', isOpen)
+  }
+  setButtons(byId('earlier-cards'), listed.length ? [['earlier', `${listed.length} earlier ${listed.length === 1 ? 'card' : 'cards'}`]] : [])
+  byId('earlier-cards').firstChild?.setAttribute('aria-expanded', step.listsEarlier)
+}
+
 function showCard(card, view) {
   if (view === 'folded' && step.reopened.has(card.id)) view = 'reopened'
   card.dataset.view = view
-  const [fold, actions] = [card.firstElementChild, card.lastElementChild]
-  const isFoldable = !showsAll && ['folded', 'reopened'].includes(view)
-  setButtons(fold, isFoldable ? [['fold', ('failed' in card.dataset ? 'Failed: ' : '') + title(card, true), mark(card)]] : [])
-  fold.firstChild?.setAttribute('aria-expanded', view === 'reopened')
+  const actions = card.lastElementChild
   const hasContinue = view === 'current' && awaitsContinue(card) && !showsAll && !isDemo
   const onward = 'failed' in card.dataset || byId('constraints')?.matches('.broken') ? ['continue', 'Continue anyway'] : ['continue', 'Continue', 'main']
   setButtons(actions, [
@@ -160,6 +173,7 @@ export function update() {
     const isReplaced = !showsAll && card.dataset.view === 'folded' && result && isResult(result) && !isAhead(result) && !card.querySelector('.card-body > .prose, .pin')
     card.hidden = isAhead(card) || Boolean(isReplaced)
   }
+  showEarlier(all)
   text.toggleAttribute('data-all', showsAll)
   setButtons(byId('card-switch'), [['switch', showsAll ? 'Show one card' : 'Show all']])
   showNext(all)
@@ -240,6 +254,10 @@ const actions = {
     if (wasResult) resume()
   },
   fold: (card) => step.reopened.delete(card.id) || step.reopened.add(card.id),
+  earlier() {
+    step.listsEarlier = !step.listsEarlier
+    step.reopened.clear()
+  },
   skip: skipToEnd,
   watch: watchAgain,
   switch() {

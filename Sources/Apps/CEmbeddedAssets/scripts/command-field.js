@@ -121,7 +121,7 @@ document.addEventListener('click', (event) => {
   const link = event.target.closest?.('a.edit')
   if (link) {
     event.preventDefault()
-    const form = link.closest('form')
+    const form = link.closest('#text form')
     editCommand(form ? shownCommand(form) : new URL(link.href).searchParams.get('line'))
   } else if (event.target.matches?.('#log, .command') && getSelection().isCollapsed) {
     field.focus()

@@ -48,7 +48,15 @@ const hasNextRun = () => isFork() && stage.querySelector(`[data-run="${run + 1}"
 function readFrame(section) {
   const text = id => section.querySelector(id).textContent
   const isFailing = section.querySelector('#caption.failure') !== null
-  return { svg: section.querySelector('#scene > *').cloneNode(true), clock: text('#clock'), caption: text('#caption'), isFailing }
+  const verdict = section.querySelector('#caption > .graded')?.cloneNode(true)
+  return { svg: section.querySelector('#scene > *').cloneNode(true), clock: text('#clock'), caption: text('#caption'), isFailing, verdict }
+}
+
+function showCaption(frame) {
+  const caption = byId('caption')
+  if (caption.dataset.text !== frame.caption) caption.replaceChildren(frame.verdict?.cloneNode(true) ?? frame.caption)
+  caption.dataset.text = frame.caption
+  caption.className = { failure: 'failure', normal: 'event' }[frame.event] ?? (frame.isFailing ? 'failure' : '')
 }
 
 function show(frame, milliseconds) {
@@ -59,9 +67,9 @@ function show(frame, milliseconds) {
   if (!loading && (isPresent || player.index === player.last && !hasNextRun())) viewing.isUnfinished = false
   showScene(byId('scene'), frame.svg, milliseconds)
   byId('clock').textContent = frame.clock
-  const caption = byId('caption')
-  if (caption.dataset.text !== frame.caption) caption.textContent = caption.dataset.text = frame.caption
-  caption.className = { failure: 'failure', normal: 'event' }[frame.event] ?? (frame.isFailing ? 'failure' : '')
+  // A try that runs on a copy rests on the last frame of that.
+  const endsTry = !isPresent && isFork() && player.index === player.last && byId('player').hasAttribute('data-try')
+  showCaption(endsTry && present.verdict && !(player.isPlaying && hasNextRun()) ? present : frame)
   updateControls()
 }
 
@@ -245,7 +253,10 @@ function follow(section, { isSceneAction, isResize }) {
   else update(section, isSceneAction)
   if (address) showCheck(address)
   // A verdict must not stand beside a picture from before the input that it judges.
-  else if (isChecked && (loading || player?.isPlaying)) skipToEnd()
+  else if (isChecked && (loading || player?.isPlaying)) {
+    skipToEnd()
+    if (!byId('player').hasAttribute('data-try')) showPresent()
+  }
 }
 
 const actions = {
@@ -383,7 +394,13 @@ if (stage && !stage.querySelector('#timeline form')) {
   })
   // A card that points at the scene brings it back from behind a chart.
   let pointer = null
+  let card = null
   document.addEventListener('card:change', () => {
+    // A task is about the sandbox, so the copy that an earlier card has played leaves the stage.
+    const earlierCard = card
+    card = document.querySelector('#text [aria-current="step"]')
+    const isNewTask = card !== earlierCard && card?.matches('[data-kind=task], :has(#controls)')
+    if (isNewTask && isFork() && stage.dataset.state === 'paused' && !byId('player').hasAttribute('data-try')) showPresent()
     const earlier = pointer
     pointer = document.querySelector('#text [aria-current="step"] [data-spotlight]')
     if (!pointer || pointer === earlier) return

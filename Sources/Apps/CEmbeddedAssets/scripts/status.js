@@ -18,5 +18,5 @@ document.addEventListener('stage:change', () => {
   caption.setAttribute('aria-live', isLive ? 'polite' : 'off')
   if (!isLive || caption.textContent === announced) return
   announced = caption.textContent
-  caption.replaceChildren(announced)
+  caption.replaceChildren(...caption.cloneNode(true).childNodes)
 })

@@ -23,12 +23,13 @@ package struct LiveAttempt: Sendable {
     package var savedID: Int64? { stored.id }
     package var pageCache: PageCache { box.value.pageCache }
     package var sceneCache: PageCache { box.value.sceneCache }
+    package var chartCache: PageCache { box.value.chartCache }
     var earlierStepCache: PageCache { box.value.earlierStepCache }
     var demoCache: PageCache { box.value.demoCache }
     private var box = CopyOnWrite(
         (
             stored: Stored(), pageCache: PageCache(), sceneCache: PageCache(), earlierStepCache: PageCache(),
-            demoCache: PageCache()
+            demoCache: PageCache(), chartCache: PageCache()
         ))
 
     /// The state that is compared with the store, in addition to its journals.

@@ -40,7 +40,9 @@ extension Session {
     ///   - kept: A check whose run is on the stage. It stays there after it passes, unless another run fails.
     ///   - block: The number of that run's block.
     package func shownRun(in verdicts: [Verdict], keeping kept: Int? = nil, block: Int? = nil) -> ShownRun? {
-        guard showsAdvice || records[current].score.passed, !hidesCase || knowsCause, scenarioWarning == nil,
+        // The recording of a demo would have to store a run for each try.
+        let isTried: Bool = state.tries.current != nil && plan.mode != .demo
+        guard showsAdvice || isTried || records[current].score.passed, !hidesCase || knowsCause, scenarioWarning == nil,
             !hasOpenPrediction
         else { return nil }
         // The advice of a broken constraint replaces that of the tasks.

@@ -88,15 +88,18 @@ extension Session {
         return verdict.problem ?? "Not met: \(plan.values.plain(verdict.title))."
     }
 
+    /// The verdict if all checks hold; nil in a step without checks.
+    package var successSentence: String? {
+        [nil, "Meets the goal.", "Meets both goals.", "Meets all goals."][min(step.taskChecks.count, 3)]
+    }
+
     private func result(of settings: TrySettings, typed: String? = nil, verdicts: [Verdict]) -> TryResult {
         let checks: [Verdict] = Array(verdicts.prefix(step.checks.count))
         let problem = firstProblem(in: verdicts)
-        let tasks = step.taskChecks.count
-        let success: String? = [nil, "Meets the goal.", "Meets both goals.", "Meets all goals."][min(tasks, 3)]
         return TryResult(
             settings: settings, typed: typed,
             quantities: zip(step.checks, checks).filter { $0.0.hasQuantity }.map { $0.1.quantity },
-            passes: tasks > 0 && problem == nil, verdict: problem ?? success,
+            passes: successSentence != nil && problem == nil, verdict: problem ?? successSentence,
             points: verdicts.filter { $0.part != .quiz }.reduce(0) { $0 + $1.points })
     }
 

@@ -21,7 +21,8 @@ package struct BalancersScene: Scene {
         let figure: String? = missing.first(where: TrafficSnapshot.figures.contains)
         traffic = sandbox.platform.trafficSnapshot(
             of: focus.names.filter { $0 != figure }, figure: figure, since: focus.since)
-        planned = Array(missing.filter { $0 != figure }.prefix(3))
+        // The overview of a check's requests gets the measures of their chart as parts.
+        planned = Array(missing.filter { $0 != figure && MapMeasure(rawValue: $0) == nil }.prefix(3))
     }
 
     package var extraParts: [String] { TrafficSnapshot.figures }

@@ -43,6 +43,9 @@ package final class Canvas {
     /// The step's goal for one of the scene's measures.
     package func goal(for measure: String) -> SceneGoal? { options.goals.first { $0.measure == measure } }
 
+    /// Whether a task beside the stage shows this measure. The scene then leaves out its own value, which may differ.
+    func isGraded(_ measure: String?) -> Bool { options.isOnStage && measure.flatMap(goal)?.figure != nil }
+
     func misses(_ measure: String) -> Bool { goal(for: measure).map { $0.figure != nil && !$0.isMet } ?? false }
 
     /// Whether the measure's goal is missed, and this value is above its limit.

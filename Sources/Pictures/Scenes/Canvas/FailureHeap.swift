@@ -22,6 +22,8 @@ struct FailureHeap: Equatable {
 
     var total: Int { reasons.reduce(0) { $0 + $1.count } }
 
+    private var texts: [String] { reasons.prefix(3).map { "\(Figure.whole($0.count)) \($0.words)" } }
+
     var headline: Headline? {
         guard total > 0 else { return nil }
         return Headline(Figure.whole(total), "Failed requests", isFailure: true, measure: "failed")
@@ -42,7 +44,7 @@ struct FailureHeap: Equatable {
             for (index, place) in Self.places(dots).enumerated() {
                 canvas.circle(origin.moved(48 + place.x, place.y - 4), radius: 3.9, .solid, .failure, key: "\(index)")
             }
-            let lines = reasons.prefix(3).map { "\(Figure.whole($0.count)) \($0.words)" }
+            let lines: [String] = Array(((canvas.options.isMidRun ? ["So far:"] : []) + texts).prefix(3))
             for (row, text) in lines.enumerated() {
                 let point = origin.moved(96, Double(row - lines.count) * 15.5 + 9)
                 canvas.text(text, at: point, .small, .failure, maxWidth: 164, key: "line-\(row)")
@@ -56,7 +58,8 @@ struct FailureHeap: Equatable {
                 canvas.circle(start.moved(9 + place.x, place.y + 3), radius: 3.9, .solid, .failure)
             }
             let width: Double = canvas.bounds.maxX - start.x - 23
-            var texts: [String] = reasons.prefix(3).map { "\(Figure.whole($0.count)) \($0.words)" }
+            var texts: [String] = self.texts
+            if canvas.options.isMidRun { texts[0] = "So far: " + texts[0] }
             while texts.count > 1, TextStyle.small.width(of: texts.joined(separator: ", ")) > width {
                 texts.removeLast()
             }

@@ -30,7 +30,11 @@ struct MarkerRow {
 
         private static func list(_ marks: [ChartData.Mark], maxWords: Int) -> String {
             var seen: Set<String> = []
-            let names = marks.map { $0.text.split(separator: " ").prefix(maxWords).joined(separator: " ") }
+            let names = marks.map { mark -> String in
+                let words: ArraySlice<Substring> = mark.text.split(separator: " ").prefix(maxWords)
+                let endsWithKey: Bool = words.count > 1 && words.last?.last == ":"
+                return words.dropLast(endsWithKey ? 1 : 0).joined(separator: " ")
+            }
             let list = names.filter { seen.insert($0).inserted }.joined(separator: ", ")
             return seen.count == 1 && marks.count > 1 ? "\(list) (\(marks.count)\u{D7})" : list
         }

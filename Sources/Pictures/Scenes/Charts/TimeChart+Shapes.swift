@@ -16,14 +16,30 @@ extension TimeChart {
             \(marks.filter { $0.end != nil }.map(band))
             <svg viewBox="0 0 1000 1000" preserveAspectRatio="none">
               <path class="plot-rule" d="\(rules)"/>
-              \(markerLines)\(missed)\(if: !data.isEmpty, "\(goal)")\(drawn)
-            </svg>
+              \(markerLines)\(missed)\(if: !data.isEmpty, "\(goal)")\(previousLine)\(drawn)
+            </svg>\(previousName)
             \(if: !lanes.isEmpty, "<svg y=\"100%\">\(lanes.indices.map(lane))</svg>")
             """
     }
 
     private func x(_ value: Double) -> Double { 1_000 * axis.share(value) }
     private func y(_ value: Double) -> Double { 1_000 * depth(value) }
+
+    private var previousLine: Markup? {
+        previous.map { #"<path class="plot-line previous" d="\#(runs(of: $0).map(path))"/>"# }
+    }
+
+    /// It stands where the two tries differ most, on the side that faces away from the current one.
+    private var previousName: Markup? {
+        guard let previous, let own = data.lines.first else { return nil }
+        func gap(_ point: ChartData.Point) -> Double { point.y - (value(of: own, at: point.x) ?? point.y) }
+        guard let point = previous.points.max(by: { abs(gap($0)) < abs(gap($1)) }), gap(point) != 0 else { return nil }
+        let isAbove: Bool = y(point.y) > 850 || gap(point) > 0 && y(point.y) > 150
+        let place: Double = min(max(x(point.x), 150), 850)
+        return """
+            <text class="previous" x="\(px: place / 10)%" y="\(px: y(point.y) / 10)%" dy="\(isAbove ? -5 : 13)">\(previous.name)</text>
+            """
+    }
 
     private func extent(_ span: ClosedRange<Double>) -> Markup {
         let width = max(x(span.upperBound) - x(span.lowerBound), 3)

@@ -36,6 +36,8 @@ package struct TimeChart: Sendable {
     /// What the chart leaves out, and how to read it.
     var notes: [String]
     var lanes: [Lane] = []
+    /// The previous try, in grey.
+    private(set) var previous: ChartData.Line?
     /// Markers below the lanes.
     var verdicts: [ChartData.Mark] = []
     /// Replaces the sentence, and is shown below the chart.
@@ -73,9 +75,17 @@ package struct TimeChart: Sendable {
         }
     }
 
+    /// The chart with the line of the previous try, on a scale that goes at least as high as `reach`.
+    package func comparing(with points: [ChartData.Point], reach: Double) -> TimeChart {
+        var chart = TimeChart(data, size: size, axis: axis, reach: reach)
+        let line = ChartData.Line(name: "previous try", points: points.filter { $0.x <= axis.end })
+        chart.previous = line.points.count > 1 ? line : nil
+        return chart
+    }
+
     /// Whether a line visibly changes, or crosses the goal.
     package var hasChange: Bool {
-        data.lines.contains { line in
+        (data.lines + [previous].compactMap(\.self)).contains { line in
             let values = line.points.map(\.y)
             guard let low = values.min(), let high = values.max() else { return false }
             let crossesGoal = data.goal?.isMissed(by: low) != data.goal?.isMissed(by: high)

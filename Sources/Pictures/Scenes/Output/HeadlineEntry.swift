@@ -32,6 +32,18 @@ struct HeadlineEntry {
 }
 
 extension Headline {
+    /// The measures that only grow during a run.
+    package static let totals: Set<String> = ["failed", "lost"]
+
+    /// The figure as the stage's Table lists it. One that is graded has the task's label and value.
+    package func listed(with options: RenderOptions) -> Headline {
+        if let goal = options.goals.first(where: repeats), let graded = goal.figure {
+            return Headline(graded, goal.label, measure: measure)
+        }
+        let isPartial: Bool = options.isMidRun && Self.totals.contains(measure ?? "")
+        return Headline(figure, isPartial ? label + " so far" : label, measure: measure)
+    }
+
     fileprivate func repeats(_ goal: SceneGoal) -> Bool {
         measure != nil && measure == goal.measure || label.lowercased() == goal.label.lowercased()
     }

@@ -15,6 +15,8 @@ package struct RenderOptions: Sendable, Equatable {
     /// The scale extents of the playback, if the scene is one of its frames.
     package var extents: [Scale: Double] = [:]
     package var goals: [SceneGoal] = []
+    /// Whether the run goes on after the moment that is drawn, so that its totals are not final.
+    package var isMidRun = false
     package var handles: [SceneHandle] = []
     /// Whether the scene stands beside its step's cards and tasks, which leave it few headlines to show.
     package var isOnStage = false

@@ -21,6 +21,10 @@ struct MapBox {
     private var titles: [String] = []
     private var state = ""
     private var detail = ""
+    /// The measure of which `detail` is the clients' figure.
+    private var detailMeasure: String?
+    /// Replaces `state` if a task grades the share of requests that succeed.
+    private var stateWithoutFigure: String?
     private var gauge: Gauge?
     private var isDown = false
     private(set) var stepper: SizeStepper?
@@ -65,9 +69,12 @@ struct MapBox {
         let errors = clients.errorRate ?? 0
         state = !clients.isRunning ? "stopped" : errors > 0 ? "\(TrafficWords.smallShare(errors)) errors" : "no errors"
         detail = clients.latencyMs.map { "\(scene.map.figure) \(Figure.span(ms: $0))" } ?? ""
+        detailMeasure = scene.map.figure
+        if clients.isRunning, errors > 0 { stateWithoutFigure = errors < 0.5 ? "some errors" : "mostly errors" }
         if let stuck = scene.stuckRequests(of: clients), !clients.isFailing {
             health = .strained
             detail = "\(Figure.whole(Int(stuck))) waiting"
+            detailMeasure = nil
         }
         commands = TrafficMenus.caller(clients)
     }
@@ -115,9 +122,13 @@ struct MapBox {
     }
 
     func draw(in box: Rect, on canvas: Canvas) {
-        let label = ([titles[0], state, detail].filter { !$0.isEmpty }).joined(separator: ", ")
-        let hasStepperBelow = box.height >= 56 + SizeStepper.height
         var content = self
+        if canvas.isGraded(detailMeasure) { content.detail = "" }
+        if let stateWithoutFigure, canvas.isGraded("success") || canvas.isGraded("errors") {
+            content.state = stateWithoutFigure
+        }
+        let label = ([titles[0], content.state, content.detail].filter { !$0.isEmpty }).joined(separator: ", ")
+        let hasStepperBelow = box.height >= 56 + SizeStepper.height
         var area = box.inset(box.width < 110 ? 6 : 9, 0)
         if let stepper, hasStepperBelow {
             content.titles = [stepper.service]

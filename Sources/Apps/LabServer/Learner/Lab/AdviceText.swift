@@ -12,11 +12,15 @@ struct AdviceText {
     func markup(_ advice: String) -> Markup {
         let (first, rest) = FirstSentence.split(page.prose.values.texts(of: advice))
         // Staff and presenters are not looking for the repair.
-        guard !page.isReadOnly, !page.isDemo, verdict.part != .constraint, !rest.plainText.allSatisfy(\.isWhitespace)
-        else { return page.prose.inline(advice) }
+        guard !page.isReadOnly, !page.isDemo, verdict.part != .constraint else { return page.prose.inline(advice) }
+        // A task whose figure is met has to say itself why it is open.
+        let isInCaption: Bool = page.result?.failed?.id == verdict.id && verdict.quantity?.isMet != true
+        let start: Markup =
+            isInCaption ? "<span class=\"in-caption\">\(page.prose.inline(first))</span>" : page.prose.inline(first)
+        guard !rest.plainText.allSatisfy(\.isWhitespace) else { return start }
         return """
-            \(page.prose.inline(first)) \
-            <details class="more"\(if: hasFailedAgain, " open")><summary>More</summary>\(page.prose.inline(rest))</details>
+            \(start) \
+            <details class="more"\(if: hasFailedAgain, " open")><summary>\(isInCaption ? "Advice" : "More")</summary>\(page.prose.inline(rest))</details>
             """
     }
 

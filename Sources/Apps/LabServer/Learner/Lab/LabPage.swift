@@ -187,6 +187,8 @@ final class LabPage {
         return DrawnScene.of(frame?.scene ?? stage.scene, options: options, in: live.sceneCache)
     }()
 
+    private(set) lazy var result: GradedResult? = GradedResult(self)
+
     private var sceneOptions: RenderOptions {
         if checkPicture != nil { return .ofCheck(sceneLayout) }
         var options: RenderOptions = isReadOnly ? RenderOptions(layout: sceneLayout) : .interactive(sceneLayout)

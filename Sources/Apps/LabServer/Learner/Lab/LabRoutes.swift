@@ -275,7 +275,8 @@ struct LabRoutes: Sendable {
         let live = try await visit.attempt.view().live
         if let check = try await checkPicture(of: live, visit, query: query) {
             let document = PlaybackDocument(
-                playback: check.playback, stage: check.stage, options: .ofCheck(visit.sceneLayout))
+                playback: check.playback, stage: check.stage, options: .ofCheck(visit.sceneLayout),
+                comparison: TryComparison(live, check: check.run))
             return .page(try await visit.attempt.rerun { document.source() })
         }
         guard query["check"] == nil, let playable = visit.playable(in: live),
@@ -289,7 +290,10 @@ struct LabRoutes: Sendable {
         let frames = try await visit.attempt.rerun {
             let stage = live.stage(kind: visit.address.scene)
             let playback = playable.playback(of: run, on: stage)
-            return PlaybackDocument(playback: playback, stage: stage, options: .interactive(visit.sceneLayout)).source()
+            return PlaybackDocument(
+                playback: playback, stage: stage, options: .interactive(visit.sceneLayout),
+                comparison: TryComparison(live, run: run)
+            ).source()
         }
         return .page(frames)
     }

@@ -49,6 +49,7 @@ struct StepText {
               </h2>
               \(if: number == 1, "\(author)\(prerequisites)")
               \(alert)
+              \(if: showsCards, #"<div id="earlier-cards" data-keep></div>"#)
               <div id="cards"\(if: !hidden.isEmpty, " data-hidden=\"\(hidden)\"")>\(cards(prose))</div>
               \(prose.footnotes)\(teachingLabs)
               \(help.map { page.part($0.markup()) })

@@ -13,7 +13,9 @@ extension TaskList {
         guard !all.isEmpty else { return nil }
         let broken = all.brokenConstraints
         let advised = broken.first(where: namesPlayedMistake) ?? broken.first { !$0.reasons.isEmpty }
-        let titles = (broken.isEmpty ? all : broken).map { page.prose.plain($0.title) }
+        // The engine's own constraints are the same in every step.
+        let named: [Verdict] = broken.isEmpty ? all.filter { $0.id.hasPrefix("check-") } : broken
+        let titles = named.map { page.prose.plain($0.title) }
         let label =
             broken.isEmpty ? inflected("Constraint", for: all.count) : "\(counted(broken.count, "constraint")) broken"
         let rows = (broken.isEmpty ? all : broken).map { verdict in

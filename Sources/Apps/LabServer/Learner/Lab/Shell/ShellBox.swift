@@ -29,9 +29,21 @@ struct ShellBox {
         page.live.shown.exchanges.filter { showsInput(of: $0) || !shownEffects(of: $0).isEmpty }
     }
 
+    /// The commands of the current try and their reply, which the log leaves out.
+    var currentTry: Markup? {
+        guard page.earlierStep == nil, !page.isReadOnly, let exchange = page.live.shown.currentTry else { return nil }
+        let outputs: [Markup] = exchange.fullOutputs.map {
+            "<pre translate=\"no\">\($0.abridged(maxBytes: 4_000))</pre>"
+        }
+        return """
+            <div class="try-commands"><b>The commands of this try</b><pre translate="no">\(exchange.command)</pre>\(outputs)</div>
+            """
+    }
+
     /// A button and its colon word are the same input, and the step's pane shows the result. Staff see every input.
     private func showsInput(of exchange: Exchange) -> Bool {
-        page.isReadOnly || exchange.isExternal || exchange.command.first { !$0.isWhitespace } != ":"
+        if page.isReadOnly || exchange.isExternal { return true }
+        return !exchange.isTry && exchange.command.first { !$0.isWhitespace } != ":"
     }
 
     private func shownEffects(of exchange: Exchange) -> [Effect] {
@@ -41,6 +53,7 @@ struct ShellBox {
         if effects.last?.exerciseResult != nil { return [] }
         return effects.compactMap { effect -> Effect? in
             switch effect {
+            case .output where exchange.isTry: nil
             case .output, .error, .failed, .refused, .echo, .broken, .undone, .filled(_, _, .some): effect
             case .verdicts(let verdicts): verdicts.missingExperiment.map(Effect.failed)
             default: nil
@@ -59,8 +72,19 @@ struct ShellBox {
             <li id="exchange-\(exchange.number)">
               \(if: showsInput(of: exchange), input)
               \(shownEffects(of: exchange).map(EffectMarkup(page: page, inputNumber: exchange.number).markup))
+              \(remark(on: exchange).map { "<p class=\"warning\">\($0)</p>" })
             </li>
             """
+    }
+
+    /// Explains a reply that would be surprising otherwise.
+    private func remark(on exchange: Exchange) -> String? {
+        if exchange.needsTime { return #"Time stands still between commands. Let some pass, as with wait("10s")."# }
+        guard case .undone(let inputs)? = exchange.effects.first, exchange.text.hasPrefix(":undo"),
+            let before = page.live.shown.exchanges.first(where: { $0.number == exchange.number - 1 }), before.hasError,
+            !inputs.contains(before.text), !inputs.contains(before.command)
+        else { return nil }
+        return "Your last command had failed and changed nothing, so Undo has reverted the one before it."
     }
 
     func typed(_ text: String, prompt: String? = nil) -> Markup {
@@ -131,5 +155,32 @@ struct ShellBox {
         }
         return page.live.session.predictionToMake == nil
             ? nil : "Make your prediction first. Until then, only read-only commands will run."
+    }
+}
+
+extension Exchange {
+    /// The errors that go away by themselves once time passes.
+    private static let passingErrors: Set<String> = ["CurrentConfigNotCommittedYet", "ConfigurationInProgress"]
+
+    /// Whether it is a try that has run to its end.
+    var isTry: Bool { effects.contains { if case .tried = $0 { true } else { false } } }
+
+    var needsTime: Bool {
+        effects.contains { effect in
+            guard case .error(let error, _) = effect, let name = error.codeName else { return false }
+            return Self.passingErrors.contains(name)
+        }
+    }
+}
+
+extension Workspace {
+    /// The input of the try that the sandbox shows, if it is still among the recent ones.
+    var currentTry: Exchange? {
+        exchanges.last { exchange in
+            exchange.effects.contains { effect in
+                guard case .tried(let result, _) = effect else { return false }
+                return result.number == session.state.tries.current
+            }
+        }
     }
 }

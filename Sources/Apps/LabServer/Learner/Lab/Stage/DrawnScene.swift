@@ -8,7 +8,7 @@ final class DrawnScene: Sendable {
     let scene: any Scene
     let rendered: RenderedScene
     let tables: Markup
-    private let options: RenderOptions
+    let options: RenderOptions
 
     private init(_ scene: any Scene, options: RenderOptions) {
         self.scene = scene

@@ -9,10 +9,11 @@ struct PlaybackChart {
     private let chart: TimeChart
     private let isLarge: Bool
 
-    init(_ playback: Playback, stage: Stage) {
+    init(_ playback: Playback, stage: Stage, comparison: TryComparison? = nil) {
+        let own: TimeChart = stage.chart(of: playback)
         self.playback = playback
-        chart = stage.chart(of: playback)
-        isLarge = chart.hasChange && !stage.scene.showsHistory
+        chart = comparison?.applied(to: own) ?? own
+        isLarge = (own.hasChange || chart.hasChange) && !stage.scene.showsHistory
     }
 
     /// For the stage's Table. charts.js puts them there if the playback was loaded later.

@@ -9,6 +9,7 @@ struct PlaybackDocument {
     let playback: Playback
     let stage: Stage
     let options: RenderOptions
+    var comparison: TryComparison?
 
     /// Of all frames, once the page has expanded them.
     private static let maxBytes = 1_800_000
@@ -16,7 +17,7 @@ struct PlaybackDocument {
     func source() -> String {
         let frames: [Markup] = drawings().enumerated().map(markup)
         let count = Self.maxBytes / (frames.map(\.utf8.count).max() ?? 1)
-        let chart = PlaybackChart(playback, stage: stage).markup(at: playback.start)
+        let chart = PlaybackChart(playback, stage: stage, comparison: comparison).markup(at: playback.start)
         let markup = Markup.lines([chart] + selection(of: max(count, 4)).map { frames[$0] })
         return RepeatedMarkup.shortening(markup)
     }

@@ -53,7 +53,7 @@ struct PlayerView {
             && !page.stage.showsRequests
         let offer: Markup? = playable.isIncident ? #"<p class="idle">Watch the incident.</p>"# : nil
         return """
-            <div id="player" data-input="\(key)" data-source="\(url: page.address.path("film"))"\(if: isNew, " data-new")\(if: playable.isIncident, " data-incident")>
+            <div id="player" data-input="\(key)" data-source="\(url: page.address.path("film"))"\(if: isNew, " data-new")\(if: playable.isIncident, " data-incident")\(if: playable.isTry, " data-try")>
               \(transport(run: run, runs: runs))
               <div id="timeline">\(still.map { slider($0, run: run) } ?? offer)</div>
             </div>
@@ -64,7 +64,7 @@ struct PlayerView {
     private func markup(of picture: CheckPicture) -> Markup {
         let chart =
             page.still.map { slider($0, run: 0) }
-            ?? PlaybackChart(picture.playback, stage: page.stage).markup(at: picture.seconds)
+            ?? PlaybackChart(picture.playback, stage: page.stage, comparison: comparison).markup(at: picture.seconds)
         return """
             <div id="player" data-input="check-\(page.live.version)\(tab)" data-source="\(url: page.address.path("film", query))"
               data-moment="\(Figure.decimal(picture.seconds - picture.playback.start))">
@@ -72,6 +72,11 @@ struct PlayerView {
               <div id="timeline">\(chart)</div>
             </div>
             """
+    }
+
+    private var comparison: TryComparison? {
+        guard let picture = page.checkPicture else { return TryComparison(page.live, run: page.still?.run) }
+        return TryComparison(page.live, check: picture.run)
     }
 
     /// The tab of requests has frames of its own.
@@ -111,7 +116,7 @@ struct PlayerView {
 
     private func slider(_ still: Still, run: Int) -> Markup {
         let fields = (page.address.query + query + [("run", "\(run)")]).map { Markup.hidden($0, $1) }
-        let chart = PlaybackChart(still.playback, stage: page.stage)
+        let chart = PlaybackChart(still.playback, stage: page.stage, comparison: comparison)
         return """
             <form method="get" action="\(url: page.address.path())">
               \(fields)

@@ -19,7 +19,7 @@ struct StageView {
 
     /// What fills the stage: the scene, or the dashboard, chart or table that replaces it.
     private struct Content {
-        var caption: String
+        let caption: String
         let picture: Markup
         let tools: Markup
         var isFailure = false
@@ -30,16 +30,10 @@ struct StageView {
     func markup() -> Markup {
         let tabs = ChartTabs(page: page, session: session)
         let isScene = page.checkPicture != nil || page.address.scene != nil && page.stage.showsRequests
-        var content =
+        let content =
             isScene ? sceneContent : tabs.chart.map(chartContent) ?? replacement ?? sceneContent
-        let brokenRule = BrokenRule(page)
-        if let brokenRule {
-            content.caption = brokenRule.caption
-            content.isFailure = true
-        } else if let problem = unseenProblem {
-            content.caption = problem
-            content.isFailure = true
-        }
+        let result: GradedResult? = page.result
+        let isFailure: Bool = result.map { $0.failed != nil } ?? content.isFailure
         let player: Markup =
             tabs.chart == nil ? PlayerView(page: page).markup() : #"<div id="player" data-input="chart"></div>"#
         let name = session.step.dashboard == nil || isScene ? "Scene" : "Dashboard"
@@ -47,11 +41,11 @@ struct StageView {
         let seconds = frame?.time ?? page.checkPicture?.seconds ?? page.moment?.seconds ?? session.state.now.inSeconds
         return """
             <section id="sandbox" aria-label="\(label)">
-              \(checkBanner(marking: brokenRule?.parts ?? []))
+              \(checkBanner(marking: result?.parts ?? []))
               <div class="stage-bar">
                 <span id="clock" translate="no">\(Figure.timeOfDay(seconds: Int64(seconds)))</span>
                 <span id="on-fork" class="tag warn"\(if: page.still?.run?.fork == nil, " hidden")>on a copy</span>
-                <p id="caption"\(class: content.isFailure ? "failure" : "")>\(content.caption)</p>
+                <p id="caption"\(class: isFailure ? "failure" : "")>\(result?.markup ?? Markup.text(content.caption))</p>
                 <div id="stage-tools">\(SceneTabs(page: page).markup())\(FileView.all(on: page))\(page.part(content.tools))\(page.part(content.table))</div>
               </div>
               \(tabs.markup(sceneName: name))
@@ -62,20 +56,19 @@ struct StageView {
             """
     }
 
-    /// Why a Check has just failed, if a quantity misses its limit beside a healthy scene.
-    /// A try has its row for that, and a check with a run shows the run.
-    private var unseenProblem: String? {
-        guard page.live.exchanges.last?.isCheck ?? false, !page.isOnCopy, page.earlierStep == nil, page.goal == nil,
-            page.checkPicture == nil, page.still == nil, page.tries.current == nil, session.step.showsScene,
-            page.checkRun == nil, !page.stage.scene.showsFailure,
-            let task = page.shownVerdicts.tasks.first(where: { !$0.holds }), let quantity = task.quantity,
-            quantity.value != nil, !quantity.isMet
-        else { return nil }
-        return task.problem
+    /// Whether the last input was a try whose verdict rests on a check's run, which the script then loads.
+    ///
+    /// A try keeps its own picture if that has handles or the result of a prediction, or if it plays and no run fails.
+    private var hasJustTriedRun: Bool {
+        let session = page.live.session
+        guard case .runTry? = session.journal.lines.last?.input, session.state.tries.current != nil, !page.isDemo,
+            let run = page.checkRun, !page.stage.hasHandles, page.live.shown.playable?.settled.isEmpty ?? true
+        else { return false }
+        return run.hasFailed || page.live.shown.playable?.isOnlyOffered ?? true
     }
 
     private func checkBanner(marking parts: [String]) -> Markup {
-        let isChecked = !page.isOnCopy && page.live.exchanges.last?.isCheck == true
+        let isChecked: Bool = page.hasJustChecked || hasJustTriedRun
         guard let picture = page.checkPicture else {
             let spotlight: Markup = " data-spotlight=\"\(parts.joined(separator: " "))\""
             return """
@@ -83,7 +76,8 @@ struct StageView {
                 """
         }
         let run = picture.run
-        let title = "\(isChecked ? "This" : "Preview: this") test \(run.hasFailed ? "fails" : "passes")"
+        let isGraded: Bool = isChecked || page.live.session.state.tries.current != nil
+        let title = "\(isGraded ? "This" : "Preview: this") test \(run.hasFailed ? "fails" : "passes")"
         return """
             <div id="check-run" class="\(run.hasFailed ? "failed" : "passed")" data-shown="\(url: page.address.path("", run.query))">
               <p><b>\(title)</b><span\(if: page.still != nil, " hidden")> \u{B7} \(picture.place)</span></p>
@@ -100,7 +94,10 @@ struct StageView {
             caption: page.goal == nil ? frame?.event?.sentence ?? scene.caption : Self.goalCaption,
             picture: rendered.markup, tools: tools,
             isFailure: page.goal == nil && frame?.event?.isFailure ?? scene.captionIsFailure,
-            table: table(scene.headlines, "\(page.drawnScene.tables)\(playbackTables)"),
+            table: table(
+                scene.headlines.map { $0.listed(with: page.drawnScene.options) },
+                "\(if: page.result != nil, "<p>At this moment: \(scene.caption)</p>")\(page.drawnScene.tables)\(playbackTables)"
+            ),
             menus: "\(page.isReadOnly ? [] : rendered.parts.map { PartMenu(page: page, part: $0).markup() })")
     }
 
@@ -203,7 +200,7 @@ struct StageView {
               <summary class="tool">Table</summary>
               <div class="scene-tables" tabindex="0" role="group" aria-label="The scene as tables">
                 \(if: !headlines.isEmpty, "<ul role=\"list\">\(headlines)</ul>")
-                \(tables)
+                \(tables)\(ShellBox(page: page).currentTry)
               </div>
             </details>
             """
@@ -214,7 +211,8 @@ struct StageView {
         let step = session.step
         if page.address.isSandbox || page.isOnCopy || step.wait != nil || step.dashboard != nil { return true }
         let commands = step.commands.map { $0.text(entered: [:]) } + step.solutions.map(\.text)
-        return commands.contains(where: \.callsWait) || page.live.exchanges.contains { $0.text.hasPrefix("wait") }
+        return commands.contains(where: \.callsWait)
+            || page.live.exchanges.contains { $0.text.hasPrefix("wait") || $0.needsTime }
     }
 
     private var waitButtons: Markup? {

@@ -10,6 +10,9 @@ struct TryTable {
     /// The quantities that any try has, by their position in a result.
     private let columns: [(index: Int, label: String)]
 
+    /// Longer commands might not fit into a URL.
+    private static let maxLinkedBytes: Int = 1_500
+
     init(page: LabPage) {
         let tries: TryHistory = page.tries
         self.page = page
@@ -45,12 +48,20 @@ struct TryTable {
         }
         let verdict: Markup? = result.markup.map { "<td>\($0)</td>" }
         return """
-            <tr id="try-\(result.number)" class="\(if: isCurrent, "current ")\(if: isCurrent || isBest, "pinned")">
+            <tr id="try-\(result.number)" class="\(if: isCurrent, "current ")\(if: isCurrent || isBest, "pinned")"\(if: isCurrent, " aria-current=\"true\"")>
               <th scope="row"><span><span class="dim">\(result.number)</span> \(name(of: result))</span></th>
               \(cells)\(verdict)
-              <td class="number dim">\(if: isCurrent, "current")\(if: !isCurrent && result.typed == nil && !page.isReadOnly, back(to: result))</td>
+              <td class="number dim">\(if: isCurrent, commandsLink ?? "current")\(if: !isCurrent && result.typed == nil && !page.isReadOnly, back(to: result))</td>
             </tr>
             """
+    }
+
+    /// Puts the commands of the current try into the shell.
+    private var commandsLink: Markup? {
+        guard !page.isReadOnly, !page.isDemo, let commands = page.live.shown.currentTry?.command,
+            commands.utf8.count <= Self.maxLinkedBytes
+        else { return nil }
+        return "<a class=\"edit\" href=\"\(url: page.address.path("", [("line", commands)]))#command\">Commands</a>"
     }
 
     private func name(of result: TryResult) -> Markup {

@@ -1,0 +1,87 @@
+import LabEngine
+import LabFormat
+import LabHosting
+import LabMarkup
+import LabScenes
+import LabViews
+import Scenes
+
+/// The verdict of the try or the Check that the stage shows. It is the stage's caption.
+struct GradedResult {
+    /// The task or the constraint that has failed; nil if all hold.
+    let failed: Verdict?
+    private let statement: String
+    /// The task's figure, and what the scene adds.
+    private var details: [String] = []
+    /// The names of the scene's parts that a broken constraint concerns.
+    private(set) var parts: [String] = []
+
+    init?(_ page: LabPage) {
+        let session = page.live.shown.session
+        guard page.earlierStep == nil, page.still == nil, page.goal == nil, session.scenarioWarning == nil else {
+            return nil
+        }
+        let isTry: Bool = session.state.tries.current != nil
+        let run: ShownRun? = page.checkPicture?.run
+        if run == nil, session.showsAdvice || isTry, let rule = page.shownVerdicts.firstBrokenRule {
+            let title = page.prose.plain(rule.title)
+            failed = rule
+            statement = "Constraint broken: \(rule.problem ?? title)"
+            parts = Self.parts(on: page, namedIn: "\(title) \(page.prose.plain(rule.advice ?? ""))")
+            return
+        }
+        let tasks: [Verdict] = page.shownVerdicts.tasks.filter { $0.part != .goal }
+        // An editor has its own verdict.
+        guard run != nil || (isTry || page.hasJustChecked) && session.step.exercises.isEmpty,
+            tasks.contains(where: { $0.part == .check })
+        else { return nil }
+        let shown: Verdict? = run.map { page.shownVerdicts[$0.check - 1] }
+        let candidates: [Verdict] = [shown].compactMap(\.self) + page.shownVerdicts.brokenConstraints + tasks
+        failed = candidates.first { !$0.holds && (!isTry || $0.part != .fill) }
+        if let failed {
+            statement = failed.problem ?? "Not met: \(page.prose.plain(failed.title))."
+            let missed: Quantity? = failed.quantity.flatMap { $0.value == nil || $0.isMet ? nil : $0 }
+            details = [missed.map { $0.sentence + "." }, Self.culprit(on: page, beside: missed)].compactMap(\.self)
+        } else {
+            statement = session.successSentence ?? ""
+            let quantities: [Quantity] = (shown.map { [$0] } ?? tasks).compactMap(\.quantity)
+            if quantities.count == 1 { details = [quantities[0].sentence + "."] }
+            if quantities.isEmpty, page.showsScene, !page.stage.scene.showsFailure {
+                details = [page.stage.scene.caption]
+            }
+        }
+    }
+
+    var markup: Markup {
+        let rest: Markup = "\(details.map { " \($0.replacing(" %", with: "\u{A0}%"))" as Markup })"
+        return "<span class=\"graded\(if: failed == nil, " passed")\"><b>\(statement)</b>\(rest)</span>"
+    }
+
+    /// The scene's sentence about a failure, if it names a part and has no figure that competes with the task's.
+    private static func culprit(on page: LabPage, beside missed: Quantity?) -> String? {
+        let scene: any Scene = page.stage.scene
+        guard page.showsScene, scene.showsFailure, !parts(on: page, namedIn: scene.caption).isEmpty else { return nil }
+        guard let unit = missed?.unit else { return scene.caption }
+        let hasFigure: Bool = scene.caption.split { $0.isWhitespace || ",.:".contains($0) }.contains { word in
+            unit.isEmpty ? word.allSatisfy(\.isNumber) : word == unit || unit == "ms" && word == "s"
+        }
+        return hasFigure ? nil : scene.caption
+    }
+
+    /// A name may contain a full stop, as in `shop.orders`, but does not end with one.
+    private static func parts(on page: LabPage, namedIn text: String) -> [String] {
+        guard page.showsScene else { return [] }
+        let words = text.split { !$0.isLetter && !$0.isNumber && !"-_.".contains($0) }
+        let names = Set(words.map { String($0.hasSuffix(".") ? $0.dropLast() : $0) })
+        return names.intersection(page.drawnScene.rendered.parts.map(\.name)).sorted()
+    }
+}
+
+extension LabPage {
+    var hasJustChecked: Bool { !isOnCopy && live.exchanges.last?.isCheck == true }
+
+    fileprivate var showsScene: Bool {
+        let session = live.shown.session
+        return checkPicture != nil || session.step.showsScene && session.sceneReplacement == nil
+    }
+}

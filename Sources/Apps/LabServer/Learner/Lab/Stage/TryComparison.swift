@@ -1,0 +1,70 @@
+import LabEngine
+import LabFormat
+import LabHosting
+import LabScenes
+import LabViews
+import Scenes
+import Synchronization
+
+/// Draws the previous try into the chart of the current one, on a scale that never shrinks within a step.
+///
+/// It remembers the charts that were drawn, so that no earlier try is simulated again.
+struct TryComparison: Sendable {
+    private struct Drawn {
+        var number: Int
+        /// Times count from the start of the run.
+        var points: [ChartData.Point] = []
+        var previous: [ChartData.Point] = []
+        var highest: Double = 0
+    }
+
+    private final class Charts: Sendable {
+        let step: Int
+        let drawn = Mutex<[String: Drawn]>([:])
+
+        init(step: Int) { self.step = step }
+    }
+
+    private let charts: Charts
+    private let number: Int
+    /// Only runs of the same name are compared.
+    private let name: String
+
+    init?(_ live: LiveAttempt, check: ShownRun) {
+        self.init(live, name: "check \(check.check) \(check.blockNumber)")
+    }
+
+    init?(_ live: LiveAttempt, run: Playable.Run?) {
+        guard let run, live.shown.playable?.isTry == true, !live.session.step.playsIncident else { return nil }
+        self.init(live, name: "fork \(run.fork ?? -1)")
+    }
+
+    /// A demo's pages depend only on its inputs, so that they can be recorded in any order.
+    private init?(_ live: LiveAttempt, name: String) {
+        let step = live.session.stepNumber
+        guard live.trial == nil, live.session.plan.mode != .demo, let number = live.session.state.tries.current else {
+            return nil
+        }
+        charts = live.chartCache.value(where: { $0.step == step }, make: { Charts(step: step) })
+        self.number = number
+        self.name = name
+    }
+
+    func applied(to chart: TimeChart) -> TimeChart {
+        guard chart.data.lines.count == 1 else { return chart }
+        let start: Double = chart.axis.start
+        let points = chart.data.lines[0].points.map { ChartData.Point(x: $0.x - start, y: $0.y) }
+        let key = "\(name) \(chart.data.title)"
+        let drawn: Drawn = charts.drawn.withLock { all in
+            var drawn: Drawn = all[key] ?? Drawn(number: number)
+            if drawn.number != number { drawn.previous = drawn.points }
+            drawn.number = number
+            drawn.points = points
+            drawn.highest = points.map(\.y).reduce(drawn.highest, max)
+            all[key] = drawn
+            return drawn
+        }
+        let previous = drawn.previous.map { ChartData.Point(x: $0.x + start, y: $0.y) }
+        return chart.comparing(with: previous, reach: drawn.highest)
+    }
+}
