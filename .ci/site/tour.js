@@ -8,6 +8,7 @@ const WORDS = [
   [/^waits for shard$/, 'waits'],
   [/^waits for shard,/, 'waits for a shard,'],
   [/working, but the caller has given up/, 'working, but nobody waits any more'],
+  [/, no shard$/, ', no orders'],
   [/^in a call$/, 'waiting'],
   [/^timeout$/, 'gives up'],
   [/^w: majority$/, 'new orders'],
@@ -32,6 +33,8 @@ function simplify() {
   for (const element of document.querySelectorAll('#scene, #caption, #constraints')) reword(element)
   for (const entry of document.querySelectorAll(`.part-menu li:not(:has(${OWN_ACTIONS}))`)) entry.remove()
   for (const menu of document.querySelectorAll('.part-menu:not(:has(li))')) menu.remove()
+  // After the failover, a recorded crash would start again from the first primary.
+  if (document.querySelector('main:has([data-scene=replicas]) .task.holds')) document.getElementById('part-menus').replaceChildren()
   // A server then needs no menu.
   for (const server of document.querySelectorAll('[data-scene=replicas] .part')) server.classList.add('direct')
 }

@@ -33,6 +33,12 @@ import Testing
         playground.expectUsable(scene)
     }
 
+    @Test func aShareFillsItsPartOfTheWidth() throws {
+        let playground = try playground("{ x: 'a', y: 0.5 }", count: 1, options: "type: 'stacked', unit: 'of 1'")
+        let markup: String = RenderedScene(playground.scene(ChartScene.self, parts: ["T"])).markup.source
+        #expect(markup.contains(#"width="329""#), "\(markup)")
+    }
+
     @Test(arguments: ["line", "bar", "area", "stacked"]) func hundredsOfSeriesAreCut(type: String) throws {
         let playground = try playground("{ x: n % 20, y: n - 5, s: 'W' + n }", count: 300, options: "type: '\(type)'")
         let scene = playground.scene(ChartScene.self, parts: ["T"])

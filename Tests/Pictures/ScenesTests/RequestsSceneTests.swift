@@ -103,6 +103,29 @@ struct RequestsSceneTests {
         #expect(problems(of: scene) == [])
     }
 
+    @Test func anAnswerWithoutTheResultOfACallGetsNoTick() throws {
+        let call = "; traffic.call('web/db', { optional: true }); traffic.fail('db-1', 1); wait('6s')"
+        let scene = try scene(after: Self.shop + call)
+        #expect(texts(scene).contains { $0.hasPrefix("! ") && $0.hasSuffix(", no db") })
+        #expect(!texts(scene).contains { $0.hasPrefix("\u{2713}") })
+        #expect(problems(of: scene) == [])
+    }
+
+    @Test(arguments: [(limit: 100.0, outcome: "! 200 ms, slow"), (limit: 300.0, outcome: "\u{2713} 200 ms")])
+    func anAnswerThatMissesTheGoalGetsNoTick(limit: Double, outcome: String) throws {
+        let scene = try scene(
+            after: """
+                traffic.service("web", { workers: 50, time: "200ms", distribution: "fixed" })
+                traffic.start("visits", { to: "web", rate: 5 })
+                wait("6s")
+                """)
+        var options = RenderOptions()
+        options.goals = [
+            SceneGoal(figure: "200 ms", label: "p95", limitText: "", limit: limit, isMet: limit > 200, measure: "p95")
+        ]
+        #expect(RenderedScene(scene, options: options).texts.map(\.text).contains(outcome))
+    }
+
     @Test func anAnswerThatComesTooLate() throws { try expectGolden(try scene(after: Self.coldCache), "requests") }
 
     @Test(arguments: [(0.0, 0), (0.2, 1), (0.5, 3), (0.9, 5), (1, 6)])

@@ -6,7 +6,6 @@ import { setStatus } from './status.js'
 
 const byId = (id) => document.getElementById(id)
 const content = byId('content')
-const currentTry = () => document.querySelector('#tries .current')?.id
 const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
 
 // The stage updates itself on the event `page:update`.
@@ -27,7 +26,6 @@ export function show(text, { isSceneAction = false, isResize = false, isTyped = 
   const isStepping = byId('inputs') !== null
   const feedback = new Set(feedbackParts().map((part) => part.id))
   const lastEntry = byId('entries').lastElementChild
-  const lastTry = currentTry()
   document.dispatchEvent(new Event('page:before-update'))
   copyAttributes(content, fresh)
   copyAttributes(byId('side'), page.getElementById('side'))
@@ -47,7 +45,7 @@ export function show(text, { isSceneAction = false, isResize = false, isTyped = 
     for (const part of feedbackParts()) if (!feedback.has(part.id) && !isWriting) reveal(part)
   }
   if (byId('entries').lastElementChild !== lastEntry) showNewEntry({ isTyped, hasPlayback: page.querySelector('#player[data-new]') !== null })
-  else if (currentTry() !== lastTry) showLastEntry({ isInUse: false })
+  else if ('outdated' in byId('entries').dataset) showLastEntry({ isInUse: false })
   else fitShell()
   pollRunningInput()
   document.dispatchEvent(new CustomEvent('page:update', { detail: { document: page, isSceneAction, isResize } }))

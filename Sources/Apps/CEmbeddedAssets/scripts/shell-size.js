@@ -118,7 +118,7 @@ function divide() {
   const mayHaveChart = hasPlayback && hasLargeChart() && !side.querySelector('#editors')
   const fitsResized = resized >= frame + least + LARGE_CHART
   const hasChart = mayHaveChart && (resized ? fitsResized : give('stage', given.stage + LARGE_CHART))
-  for (const lines of [1, SHORT_LINES]) give('log', logs[lines])
+  if (!('outdated' in byId('entries').dataset)) for (const lines of [1, SHORT_LINES]) give('log', logs[lines])
   for (const height of table) give('table', height)
 
   const cuts = {

@@ -34,7 +34,8 @@ extension BalancersScene {
         let rule = "\(balancer.name) \(balancer.settings.algorithm.rule)"
         if isQuiet { return "\(rule). No clients are sending requests." }
         if let store = traffic.services.first(where: \.isStore) {
-            return "\(rule), and all sessions are in \(store.name)."
+            let isUsed: Bool = store.servers.contains { $0.sessions > 0 }
+            if isUsed { return "\(rule), and \(store.name) keeps the sessions." }
         }
         return balancer.settings.hasAffinity ? "\(rule), and a cookie keeps each user there." : "\(rule)."
     }
@@ -61,6 +62,8 @@ extension BalancersScene {
         return switch server.state {
         case .down: "\(name) is down."
         case .starting: "\(name) is starting, and gets no requests yet."
+        case .draining where membership(of: name)?.balancer.settings.hasAffinity == true:
+            "\(name) gets no new users, and serves its own until it leaves."
         case .draining: "\(name) gets no new requests, and leaves when it is idle."
         case .up where server.isStalled: "\(name) accepts requests, but all its workers are stuck."
         case .up: "\(name) is \(status(of: server).own ?? "up")."

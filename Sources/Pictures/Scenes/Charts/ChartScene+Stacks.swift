@@ -8,7 +8,9 @@ extension ChartScene {
         let rows = (0..<min(names.count, Self.maxRows)).map { row in
             series.map { max($0.line.points.filter { $0.x == Double(row) }.map(\.y).reduce(0, +), 0) }
         }
-        let scale = (canvas.bounds.width - 60) / max(rows.map { $0.reduce(0, +) }.max() ?? 0, goal ?? 0, 1e-9)
+        // A share fills the width only if it is the whole.
+        let whole: Double = ["of 1": 1, "%": 100][data.unit] ?? 1e-9
+        let scale = (canvas.bounds.width - 60) / max(rows.map { $0.reduce(0, +) }.max() ?? 0, goal ?? 0, whole)
         let height = min((canvas.bounds.height - 40) / Double(rows.count), canvas.pick(72, narrow: 52))
         let bottom = 33 + height * Double(rows.count)
         if canvas.isNarrow { canvas.ownBounds = Rect(0, 0, canvas.bounds.width, bottom + 7) }

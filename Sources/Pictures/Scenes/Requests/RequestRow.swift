@@ -10,6 +10,8 @@ struct RequestRow {
     let ownSettings: Set<TracedLimit.Setting>
     /// False if all rows have the same source, and differ in their operation.
     let namesSource: Bool
+    /// The limit of a goal for the latency that is missed.
+    var maxSeconds: Double = .infinity
 
     /// Work that goes on after the answer is drawn up to this multiple of the latency, or twice that if it ends.
     private static let maxOverrun: Int64 = 4
@@ -43,7 +45,10 @@ struct RequestRow {
                 line.bars[index].labels = line.bars[index].labels.map { "\($0) to \(place)" } + line.bars[index].labels
             }
         }
-        if request.outcome == .ok { line.outcomeText = successText(of: request.latest, since: request.began) }
+        if request.outcome == .ok {
+            line.outcomeText = successText(of: request.latest, since: request.began) + (flaw.map { ", " + $0 } ?? "")
+            line.isFlawed = flaw != nil
+        }
         guard isRetried else { return line }
         let earlier = calls(of: nil).dropLast()
         let hasOneServer = earlier.allSatisfy { attempts[$0].server == attempts[request.latest].server }
@@ -53,6 +58,16 @@ struct RequestRow {
         line.bars = earlier.flatMap { bars(of: $0, until: attempts[$0].answered) } + line.bars
         line.brackets = earlier.flatMap(brackets(of:)).filter(\.isDeciding) + line.brackets
         return line
+    }
+
+    /// What is wrong with a request that was answered.
+    private var flaw: String? {
+        let own: [TracedAttempt] = calls(of: request.latest).map { attempts[$0] }
+        let missing: TracedAttempt? = own.first { call in
+            call.outcome != nil && !own.contains { $0.target == call.target && $0.outcome == .ok }
+        }
+        if let missing { return "no \(missing.target)" }
+        return !request.isMessage && request.latency(at: now).inSeconds > maxSeconds ? "slow" : nil
     }
 
     var openLine: WaterfallLine {

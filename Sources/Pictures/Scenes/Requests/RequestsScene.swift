@@ -55,7 +55,12 @@ package struct RequestsScene: Scene {
         if canvas.isNarrow { canvas.ownBounds = WaterfallDrawing.narrowBounds }
         guard !sample.requests.isEmpty else { return canvas.placeholder(caption) }
         let maxLines = WaterfallDrawing.maxLines(in: canvas.layout)
-        let rows = Waterfall.rows(of: rows, maxLines: maxLines)
+        let missed: [SceneGoal] = (TrafficSnapshot.figures + ["latency"]).filter(canvas.misses).compactMap(canvas.goal)
+        var judged: [RequestRow] = self.rows
+        if let milliseconds = missed.first?.limit {
+            for index in judged.indices { judged[index].maxSeconds = milliseconds / 1_000 }
+        }
+        let rows = Waterfall.rows(of: judged, maxLines: maxLines)
         canvas.views(count: rows.count) { opened, ids in
             WaterfallDrawing(Waterfall(rows, opening: opened, maxLines: maxLines), on: canvas).draw(linkingTo: ids)
         }

@@ -39,6 +39,7 @@ struct WaterfallDrawing {
     private static func ink(of line: WaterfallLine) -> Ink {
         switch line.outcome {
         case nil: .warning
+        case .ok? where line.isFlawed: .warning
         case .ok?: line.isUnused ? .dim : .good
         default: .failure
         }

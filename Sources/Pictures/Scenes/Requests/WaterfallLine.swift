@@ -37,11 +37,14 @@ struct WaterfallLine {
     var outcomeText: String
     /// Whether it is an answer for a request that has been given up.
     let isUnused: Bool
+    /// Whether it is an answer that is too slow, or lacks the result of a call.
+    var isFlawed: Bool = false
 
     var end: Micros { bars.last?.end ?? start }
 
     var markedOutcome: String {
         guard let outcome, !isUnused else { return outcomeText }
+        if isFlawed { return "! " + outcomeText }
         return (outcome == .ok ? "\u{2713} " : "\u{D7} ") + outcomeText
     }
 }

@@ -162,10 +162,13 @@ extension Cluster {
         guard let primary = set.primary, let won = set.members[primary].election.candidate,
             won.term == set.members[primary].ballot.term
         else { return nil }
-        let voters = indices.indices.filter {
-            let ballot = set.members[indices[$0]].ballot
+        let all: [Int] = set.members.indices.filter {
+            let ballot = set.members[$0].ballot
             return ballot.votedIn == won.term && ballot.votedFor == primary
         }
+        let voters: [Int] = all.compactMap(indices.firstIndex)
+        // Without a voter that has been removed since, the count would be wrong.
+        guard voters.count == all.count else { return nil }
         return ReplicaGroup.Election(reason: won.reason, voters: voters, timeout: Double(won.timeoutMillis) / 1_000)
     }
 

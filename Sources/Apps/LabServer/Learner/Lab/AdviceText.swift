@@ -13,8 +13,6 @@ struct AdviceText {
         let (first, rest) = FirstSentence.split(page.prose.values.texts(of: advice))
         // Staff and presenters are not looking for the repair.
         guard !page.isReadOnly, !page.isDemo, verdict.part != .constraint else { return page.prose.inline(advice) }
-        // A task whose figure is met has to say itself why it is open.
-        let isInCaption: Bool = page.result?.failed?.id == verdict.id && verdict.quantity?.isMet != true
         let start: Markup =
             isInCaption ? "<span class=\"in-caption\">\(page.prose.inline(first))</span>" : page.prose.inline(first)
         guard !rest.plainText.allSatisfy(\.isWhitespace) else { return start }
@@ -22,6 +20,12 @@ struct AdviceText {
             \(start) \
             <details class="more"\(if: hasFailedAgain, " open")><summary>\(isInCaption ? "Advice" : "More")</summary>\(page.prose.inline(rest))</details>
             """
+    }
+
+    /// A task whose figure is met has to say itself why it is open, and an editor may cover the caption.
+    private var isInCaption: Bool {
+        page.result?.failed?.id == verdict.id && verdict.quantity?.isMet != true
+            && page.live.session.step.exercises.isEmpty
     }
 
     /// Whether a Check has shown this task's advice, and the task has failed a try or a Check after a later change.

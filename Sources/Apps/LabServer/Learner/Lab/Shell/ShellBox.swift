@@ -17,7 +17,7 @@ struct ShellBox {
             <section id="shell" aria-labelledby="shell-head">
               <h2 id="shell-head" class="visually-hidden">Shell</h2>
               <div id="log" role="log" aria-label="Shell" tabindex="0">
-                <ol id="entries" role="list">\(entries)\(page.reply.map(reply))\(page.running.map(running))</ol>
+                <ol id="entries" role="list"\(if: isOutdated, " data-outdated")>\(entries)\(page.reply.map(reply))\(page.running.map(running))</ol>
               </div>
               \(if: !page.isReadOnly, page.part(prompt))\(page.driverPort.map(driverPort))
               <a class="skip" id="to-text" href="#text">Back to the text</a>
@@ -27,6 +27,14 @@ struct ShellBox {
 
     private var listed: [Exchange] {
         page.live.shown.exchanges.filter { showsInput(of: $0) || !shownEffects(of: $0).isEmpty }
+    }
+
+    /// Whether a try or an editor has run since the last entry, which therefore describes another run.
+    private var isOutdated: Bool {
+        guard page.reply == nil, page.running == nil, !page.isReadOnly,
+            let run = page.live.shown.exchanges.last(where: { $0.isTry || $0.effects.last?.exerciseResult != nil })
+        else { return false }
+        return run.number > listed.last?.number ?? 0
     }
 
     /// The commands of the current try and their reply, which the log leaves out.

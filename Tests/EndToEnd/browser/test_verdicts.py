@@ -1,0 +1,105 @@
+"""After a try, the page shows one run: in its caption, its chart and its shell."""
+
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import expect
+from support.program import Program
+
+from .samples import serve, write_lab
+
+CONTROLS = """```controls
+instant: true
+start: step
+settings:
+  - { name: workers, label: Workers, slider: { min: 1, max: 4 }, solution: 3 }
+run: 'traffic.configure("db", { workers: ${workers} }); print("resized")'
+```
+
+```check"""
+LAB = Path(__file__).with_name("drill-lab.md").read_text().replace("```check", CONTROLS)
+LAB = LAB.replace("label: p95 in the rush", "label: p95 in the rush\nmarks: p95")
+RECONFIGURE = (
+    'db = connect("shard-01/admin"); '
+    "for (const index of [1, 2]) { const config = rs.conf(); "
+    "Object.assign(config.members[index], { votes: 0, priority: 0 }); rs.reconfig(config) }"
+)
+
+
+@pytest.fixture(scope="module")
+def learner_site(program_path, tmp_path_factory):
+    folder = tmp_path_factory.mktemp("verdicts")
+    write_lab(folder, LAB)
+    with serve(Program(program_path, folder)) as server:
+        yield server
+
+
+@pytest.fixture
+def start(learner, browser):
+    def start(*lines, **options):
+        person = learner(**{"width": 1366, "height": 768, **options})
+        person.open("/labs/shop/first")
+        for line in lines:
+            person.type(line)
+            person.wait_for_scene()
+        return person
+
+    yield start
+    assert not [fault for person in browser.people for fault in person.faults]
+
+
+def test_a_try_shows_the_graded_run_beside_the_previous_one(start, assert_accessible):
+    person = start(":try workers=1")
+    page = person.page
+    caption, levels = page.locator("#caption"), page.locator("#timeline .level")
+    expect(page.locator("#check-run p")).to_have_text("This test fails · 10 s into the rush")
+    expect(caption).to_contain_text(f"Pages are slow. {page.locator('.quantity').inner_text()}.")
+    assert "p95" not in page.locator("#s-clients-pages").text_content(), "The task has this figure."
+    assert not page.locator("#timeline .previous").count()
+    scale = levels.all_text_contents()
+
+    person.type(":try workers=3")
+    expect(page.locator("#check-run p")).to_have_text("This test passes · 10 s into the rush")
+    expect(caption).to_contain_text("Meets the goal.")
+    expect(page.locator("#timeline text.previous")).to_have_text("previous try")
+    assert scale and levels.all_text_contents() == scale
+    assert_accessible(person, "Two tries")
+
+
+@pytest.mark.slow
+def test_a_try_leaves_the_shell_to_the_learner(start):
+    person = start('print("typed")', ":try workers=2")
+    log = person.page.locator("#log")
+    assert len(person.answers) == 1
+    expect(log).to_have_css("opacity", "0")
+    person.field("Command").click()
+    expect(log).to_have_css("opacity", "1")
+    person.page.get_by_role("link", name="Commands").click()
+    assert person.field("Command").input_value().startswith('traffic.configure("db", { workers: 2 })')
+    assert "resized" in person.page.locator(".try-commands pre").last.text_content()
+
+
+@pytest.mark.slow
+def test_without_scripts(start):
+    person = start(":try workers=1", java_script_enabled=False)
+    caption = person.page.locator("#caption.failure")
+    assert "Pages are slow." in caption.inner_text()
+    person.page.get_by_role("link", name="Show what the check saw").click()
+    assert "Pages are slow." in caption.inner_text() and "10 s into the rush" in person.text
+
+
+@pytest.mark.slow
+def test_undo_says_that_it_skips_a_failed_command(start):
+    person = start('wait("5s")', "nothing()", ":undo")
+    assert 'Undone: wait("5s")' in person.answers[-1] and "had failed and changed nothing" in person.answers[-1]
+    person.type('wait("5s")')
+    person.type(":undo")
+    assert "had failed" not in person.answers[-1]
+
+
+@pytest.mark.slow
+def test_an_error_that_waiting_resolves_says_so(learner):
+    person = learner()
+    person.open("/sandbox")
+    person.type(RECONFIGURE)
+    assert "CurrentConfigNotCommittedYet" in person.answers[-1] and "Time stands still" in person.answers[-1]
