@@ -85,7 +85,7 @@ def figure_problems(page: str, step: str) -> Iterator[str]:
         figure, pattern = graded.get(keys.get("label")), LABELS.get(keys.get("marks"))
         if pattern and figure not in (None, "not measured yet"):
             for label, own in drawn:
-                if re.match(pattern, label) and own != graded.get(label, figure):
+                if re.match(pattern, label) and own.partition(" of ")[0] != graded.get(label, figure):
                     yield f'the figure "{keys["label"]}: {figure}" is "{label}: {own}" in the scene'
 
 
@@ -109,7 +109,7 @@ def test_a_try_has_one_result(learner, learner_site, lab):
         if number in steps:
             controls, source = steps[number]
             for shown_line in re.findall(r'id="line-(\d+)"', page.partition('id="controls"')[0]):
-                send(f":run {shown_line}")
+                send(f":{shown_line}")
             results = []
             for line in tries(controls):
                 shown = send(line)
