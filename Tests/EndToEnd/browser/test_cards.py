@@ -171,6 +171,8 @@ def test_the_right_card(start):
     assert "How many items" in person.card.inner_text()
     person.press("Undo")
     assert "Add the first item" in person.card.inner_text()
+    assert "Welcome" not in person.text
+    person.press("2 earlier cards")
     person.press("Welcome to the shop.")
     assert person.page.locator("#card-1 .prose").is_visible()
 

@@ -72,6 +72,7 @@ def test_the_stage_has_the_figures_of_the_verdict(checked, assert_accessible):
     page = person.page
     expect(page.locator("#check-run p")).to_have_text("This test fails · 10 s into the rush")
     verdict = re.search(r"rush: ([\d,]+) ms", page.locator(".quantity").inner_text())[1]
+    expect(page.locator("#caption")).to_contain_text(f"Pages are slow. p95 in the rush: {verdict} ms")
     drawn = re.search(r"p95 ([\d.]+) s", page.locator("#s-clients-pages").text_content())[1]
     assert float(drawn) == pytest.approx(int(verdict.replace(",", "")) / 1000, abs=0.05)
     assert f"{verdict} ms" not in page.locator("#scene").text_content(), "The task has this figure."
@@ -96,7 +97,7 @@ def test_playing_and_leaving_the_run(checked):
     person = checked()
     page = person.page
     caption = page.locator("#caption")
-    expect(caption).to_contain_text("queued")
+    expect(page.locator("#check-run.failed")).to_be_visible()
     page.locator("#timeline input").press("Home")
     expect(caption).to_have_text("All services keep up.")
     person.press("Play")
@@ -104,9 +105,10 @@ def test_playing_and_leaving_the_run(checked):
     person.press("Result")
     expect(page.locator("#timeline input")).to_have_value("10")
     link(person, "Back to your sandbox").click()
-    expect(caption).to_have_text("All services keep up.")
+    expect(page.locator("#check-run.failed")).to_have_count(0)
     link(person, "Show what the check saw").click()
-    expect(caption).to_contain_text("queued")
+    expect(page.locator("#check-run.failed")).to_be_visible()
+    expect(caption).to_contain_text("Pages are slow.")
 
 
 @pytest.mark.slow

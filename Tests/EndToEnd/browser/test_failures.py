@@ -50,8 +50,9 @@ def test_a_failed_try_rests_on_its_worst_moment(start):
 def test_advice_comes_in_two_parts(start, has_scripts, assert_accessible):
     person = start(":try servers=2", ":check", ":check", java_script_enabled=has_scripts)
     advice = person.page.locator(".advice")
-    assert advice.inner_text().split() == "The queues overflow, e.g. in the rush. More".split()
-    advice.get_by_text("More", exact=True).click()
+    assert advice.inner_text().split() == "The queues overflow, e.g. in the rush. Advice".split()
+    assert "The queues overflow, e.g. in the rush." in person.page.locator("#caption").inner_text()
+    advice.get_by_text("Advice", exact=True).click()
     assert "Add more servers." in advice.inner_text()
     person.page.reload()
     assert "Add more servers." not in advice.inner_text()

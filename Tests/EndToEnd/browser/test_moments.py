@@ -71,7 +71,7 @@ def test_a_menu_of_an_earlier_moment_only_fills_the_shell(start, has_scripts):
     person.page.get_by_role("link", name="sh.status()").click()
     person.wait()
     assert person.field("Command").input_value() == "sh.status()"
-    assert len(person.answers) == 1
+    assert not person.answers
 
 
 @pytest.mark.slow
@@ -162,7 +162,7 @@ def test_a_task_keeps_its_example_and_leads_to_the_shell(start):
 @pytest.mark.slow
 def test_the_shell_cuts_no_line_in_half(start):
     for height in (650, 768):
-        person = start(":try count=7", width=1366, height=height, cards=True)
+        person = start(":try count=7", "db.items.find()", width=1366, height=height, cards=True)
         assert not person.page.locator("#log").evaluate("""log => {
             const edge = log.getBoundingClientRect().bottom
             const shown = log.querySelectorAll('[data-whole] span, li > :not(.typed) span, .typed > :first-child')

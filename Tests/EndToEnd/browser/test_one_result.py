@@ -113,16 +113,15 @@ def test_a_try_has_one_result(learner, learner_site, lab):
             results = []
             for line in tries(controls):
                 shown = send(line)
-                row = re.search(r'<tr id="try-\d+" class="current.*?class="try-verdict (\w+)">.*?</span>(.*?)</span>',
-                                shown, re.DOTALL)
+                row = re.search(r'<tr id="try-\d+" class="current.*?try-verdict (\w+)">(.*?)</td>', shown, re.DOTALL)
                 assert row, f"Step {number}: {line} has no verdict."
                 results.append(row[1] == "done")
-                problems = [*caption_problems(shown, text(row[2]), results[-1]), *figure_problems(shown, source)]
+                verdict = text(row[2]).removeprefix("× ")
+                problems = [*caption_problems(shown, verdict, results[-1]), *figure_problems(shown, source)]
                 found += [f"Step {number}, {line}: {problem}" for problem in problems]
                 if len(results) > 1 and not results[-1]:
                     break
             assert not all(results), f"No try of step {number} fails."
-            print(f"Tries of {lab}, step {number}: {results}")
             send(":restart")
         if number < max(steps):
             for line in (":solution run", ":check", ":next"):

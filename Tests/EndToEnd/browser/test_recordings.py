@@ -218,10 +218,10 @@ def test_a_handle_and_a_coarse_slider_run_tries(browser, address):
     visitor.page.mouse.down()
     visitor.page.mouse.move(knob["x"], 0, steps=3)
     visitor.page.mouse.up()
-    expect(visitor.page.locator("#entries")).to_contain_text('scaler.scale("store", 6)')
+    expect(visitor.page.locator(".try-commands")).to_contain_text('scaler.scale("store", 6)')
     slider = visitor.page.get_by_role("slider", name="Alpha")
     slider.press("End")
-    expect(visitor.page.locator("#entries")).to_contain_text(f"print({slider.input_value()}, 7, 8")
+    expect(visitor.page.locator(".try-commands")).to_contain_text(f"print({slider.input_value()}, 7, 8")
     visitor.settle()
     expect(visitor.page.locator("#tries tbody tr")).to_have_count(2)
 

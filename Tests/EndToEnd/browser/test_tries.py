@@ -227,21 +227,16 @@ def test_the_best_try_stays_in_view(start):
 
 
 @pytest.mark.slow
-def test_a_try_takes_a_row_and_a_line(start):
+def test_a_try_takes_only_a_row(start):
     person = start(width=1366, height=768)
     person.press("Order")
     assert person.page.locator("#tries").bounding_box()["height"] < 60
+    assert not person.answers
     command = person.page.locator("#log .typed").last
+    person.type("print(1)")
     line = command.bounding_box()["height"]
-    assert line < 24
-    command.click()
-    assert command.bounding_box()["height"] > 1.9 * line, (
-        "A click shows the whole command."
-    )
     person.type("print(1)\nprint(2)")
-    assert command.bounding_box()["height"] > 1.9 * line, (
-        "What the learner has typed stays whole."
-    )
+    assert command.bounding_box()["height"] > 1.9 * line, "What the learner has typed stays whole."
 
 
 @pytest.mark.slow
