@@ -60,13 +60,18 @@ struct RequestRow {
         return line
     }
 
-    /// What is wrong with a request that was answered.
-    private var flaw: String? {
+    /// The target of a call of which no attempt has succeeded.
+    var failedTarget: String? {
         let own: [TracedAttempt] = calls(of: request.latest).map { attempts[$0] }
-        let missing: TracedAttempt? = own.first { call in
+        let failed: TracedAttempt? = own.first { call in
             call.outcome != nil && !own.contains { $0.target == call.target && $0.outcome == .ok }
         }
-        if let missing { return "no \(missing.target)" }
+        return failed?.target
+    }
+
+    /// What is wrong with a request that was answered.
+    private var flaw: String? {
+        if let failedTarget { return "no \(failedTarget)" }
         return !request.isMessage && request.latency(at: now).inSeconds > maxSeconds ? "slow" : nil
     }
 

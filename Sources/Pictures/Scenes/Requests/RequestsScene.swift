@@ -44,11 +44,15 @@ package struct RequestsScene: Scene {
         if let slow = requests.firstIndex(where: { $0.outcome != .ok && $0.latency(at: sample.now) > 0 }) {
             requests.swapAt(0, slow)
         }
-        return requests.map {
+        var rows: [RequestRow] = requests.map {
             RequestRow(
                 request: $0, now: sample.now, ownSettings: ownSettings,
                 namesSource: !hasOneSource || $0.operation.isEmpty)
         }
+        if requests.first?.outcome == .ok, let incomplete = rows.firstIndex(where: { $0.failedTarget != nil }) {
+            rows.swapAt(0, incomplete)
+        }
+        return rows
     }
 
     package func draw(on canvas: Canvas, target: Self?) {
