@@ -82,11 +82,11 @@ function setButtons(container, buttons) {
   }))
 }
 
-// One link stands for the earlier cards, and lists them. The latest answer and failed commands keep their lines.
+// One link stands for the earlier cards, and lists them. The latest result, answer and failed commands keep their lines.
 function showEarlier(all) {
   const past = showsAll ? [] : all.filter((card) => card.matches('[data-view=folded], [data-view=reopened]') && !card.hidden)
-  const answer = past.findLast((card) => isResult(card) || card.querySelector('[data-answer]'))
-  const listed = past.filter((card) => card !== answer && !('failed' in card.dataset))
+  const kept = [past.findLast(isResult), past.findLast((card) => isResult(card) || card.querySelector('[data-answer]'))]
+  const listed = past.filter((card) => !kept.includes(card) && !('failed' in card.dataset))
   for (const card of all) {
     const [fold, isOpen] = [card.firstElementChild, card.dataset.view === 'reopened']
     const hasLine = past.includes(card) && (step.listsEarlier || isOpen || !listed.includes(card))
