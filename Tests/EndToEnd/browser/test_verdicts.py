@@ -20,9 +20,8 @@ run: 'traffic.configure("db", { workers: ${workers} }); print("resized")'
 LAB = Path(__file__).with_name("drill-lab.md").read_text().replace("```check", CONTROLS)
 LAB = LAB.replace("label: p95 in the rush", "label: p95 in the rush\nmarks: p95")
 RECONFIGURE = (
-    'db = connect("shard-01/admin"); '
-    "for (const index of [1, 2]) { const config = rs.conf(); "
-    "Object.assign(config.members[index], { votes: 0, priority: 0 }); rs.reconfig(config) }"
+    'db = connect("shard-01/admin"); faults.packetLoss("shard-01-a", ["shard-01-b", "shard-01-c"], 0.95); '
+    "for (const n of [2, 3, 4, 5]) { const conf = rs.conf(); conf.members[0].priority = n; rs.reconfig(conf) }"
 )
 
 
