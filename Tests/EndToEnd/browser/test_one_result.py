@@ -116,7 +116,7 @@ def test_a_try_has_one_result(learner, learner_site, lab):
                 row = re.search(r'<tr id="try-\d+" class="current.*?try-verdict (\w+)">(.*?)</td>', shown, re.DOTALL)
                 assert row, f"Step {number}: {line} has no verdict."
                 results.append(row[1] == "done")
-                verdict = text(row[2]).removeprefix("× ")
+                verdict = text(row[2]).lstrip("× ")
                 problems = [*caption_problems(shown, verdict, results[-1]), *figure_problems(shown, source)]
                 found += [f"Step {number}, {line}: {problem}" for problem in problems]
                 if len(results) > 1 and not results[-1]:
