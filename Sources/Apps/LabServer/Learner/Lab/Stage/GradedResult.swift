@@ -32,12 +32,13 @@ struct GradedResult {
         }
         let tasks: [Verdict] = page.shownVerdicts.tasks.filter { $0.part != .goal }
         // An editor has its own verdict.
-        guard run != nil || (isTry || page.hasJustChecked) && session.step.exercises.isEmpty,
-            tasks.contains(where: { $0.part == .check })
-        else { return nil }
+        let hasJustTried: Bool = page.live.shown.exchanges.last?.isTry == true
+        let isGraded: Bool = session.step.exercises.isEmpty ? isTry || page.hasJustChecked : hasJustTried
+        guard run != nil || isGraded, tasks.contains(where: { $0.part == .check }) else { return nil }
         let shown: Verdict? = run.map { page.shownVerdicts[$0.check - 1] }
         let candidates: [Verdict] = [shown].compactMap(\.self) + page.shownVerdicts.brokenConstraints + tasks
-        failed = candidates.first { !$0.holds && (!isTry || $0.part != .fill) }
+        let ignored: [Verdict.Part] = isTry ? [.fill, .exercise] : []
+        failed = candidates.first { !$0.holds && !ignored.contains($0.part) }
         if let failed {
             statement = failed.problem ?? "Not met: \(page.prose.plain(failed.title))."
             let missed: Quantity? = failed.quantity.flatMap { $0.value == nil || $0.isMet ? nil : $0 }

@@ -95,10 +95,21 @@ struct StageView {
             picture: rendered.markup, tools: tools,
             isFailure: page.goal == nil && frame?.event?.isFailure ?? scene.captionIsFailure,
             table: table(
-                scene.headlines.map { $0.listed(with: page.drawnScene.options) },
+                scene.headlines.map(listed),
                 "\(if: page.result != nil, "<p>At this moment: \(scene.caption)</p>")\(page.drawnScene.tables)\(playbackTables)"
             ),
             menus: "\(page.isReadOnly ? [] : rendered.parts.map { PartMenu(page: page, part: $0).markup() })")
+    }
+
+    /// A check's run has only the goal of that check, but other tasks may grade its figures too.
+    private func listed(_ headline: Headline) -> Headline {
+        let options: RenderOptions = page.drawnScene.options
+        guard page.checkPicture != nil, page.still == nil, let measure = headline.measure,
+            !options.goals.contains(where: { $0.measure == measure }),
+            let quantity = page.shownVerdicts.compactMap(\.quantity).first(where: { $0.measure == measure }),
+            let figure = quantity.figure
+        else { return headline.listed(with: options) }
+        return Headline(figure, quantity.label, measure: measure)
     }
 
     private var playbackTables: Markup? {
