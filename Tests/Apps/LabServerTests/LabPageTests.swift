@@ -97,7 +97,7 @@ struct LabPageTests {
     func advice() async throws {
         let (before, after) = (try await page(after: "1 + 1"), try await page(after: ":check"))
         #expect(!before.contains("Stock more items."))
-        #expect(after.contains(/class="advice"[^>]*>Stock more items/))
+        #expect(after.contains(/class="advice"[^>]*><span class="in-caption">Stock more items/))
         // The same digits can be part of the learner's random id.
         let figures = /\b(9,?422|7,?300)\b/.wordBoundaryKind(.simple)
         #expect(!(before + after).contains(figures))
