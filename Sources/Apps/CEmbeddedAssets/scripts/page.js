@@ -45,6 +45,7 @@ export function show(text, { isSceneAction = false, isResize = false, isTyped = 
     for (const part of feedbackParts()) if (!feedback.has(part.id) && !isWriting) reveal(part)
   }
   if (byId('entries').lastElementChild !== lastEntry) showNewEntry({ isTyped, hasPlayback: page.querySelector('#player[data-new]') !== null })
+  else if ('outdated' in byId('entries').dataset) showLastEntry({ isInUse: false })
   else fitShell()
   pollRunningInput()
   document.dispatchEvent(new CustomEvent('page:update', { detail: { document: page, isSceneAction, isResize } }))

@@ -44,18 +44,27 @@ package struct RequestsScene: Scene {
         if let slow = requests.firstIndex(where: { $0.outcome != .ok && $0.latency(at: sample.now) > 0 }) {
             requests.swapAt(0, slow)
         }
-        return requests.map {
+        var rows: [RequestRow] = requests.map {
             RequestRow(
                 request: $0, now: sample.now, ownSettings: ownSettings,
                 namesSource: !hasOneSource || $0.operation.isEmpty)
         }
+        if requests.first?.outcome == .ok, let incomplete = rows.firstIndex(where: { $0.failedTarget != nil }) {
+            rows.swapAt(0, incomplete)
+        }
+        return rows
     }
 
     package func draw(on canvas: Canvas, target: Self?) {
         if canvas.isNarrow { canvas.ownBounds = WaterfallDrawing.narrowBounds }
         guard !sample.requests.isEmpty else { return canvas.placeholder(caption) }
         let maxLines = WaterfallDrawing.maxLines(in: canvas.layout)
-        let rows = Waterfall.rows(of: rows, maxLines: maxLines)
+        let missed: [SceneGoal] = (TrafficSnapshot.figures + ["latency"]).filter(canvas.misses).compactMap(canvas.goal)
+        var judged: [RequestRow] = self.rows
+        if let milliseconds = missed.first?.limit {
+            for index in judged.indices { judged[index].maxSeconds = milliseconds / 1_000 }
+        }
+        let rows = Waterfall.rows(of: judged, maxLines: maxLines)
         canvas.views(count: rows.count) { opened, ids in
             WaterfallDrawing(Waterfall(rows, opening: opened, maxLines: maxLines), on: canvas).draw(linkingTo: ids)
         }
