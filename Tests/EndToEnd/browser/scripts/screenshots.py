@@ -101,7 +101,7 @@ SCENES = {
     "requests": Moment(None, command=COLD_CACHE, query="scene=requests"),
     "oplog": Moment("operations/maintenance", 3, command=":restart"),
     "ring": Moment("elastic/rebalancing", 1),
-    "scalers": Moment("elastic/resource-scaling", 2, command=":try up=70 down=40"),
+    "scalers": Moment("elastic/resource-scaling", 2),
     "regions": Moment("mongodb/regional-reads", 1),
     "transactions": Moment("elastic/transactions", 1),
     "documents": Moment("mongodb/modelling", 3),
