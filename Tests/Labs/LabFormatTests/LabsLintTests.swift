@@ -17,7 +17,7 @@ struct LabsLintTests {
         let library = try Library.load(root: Self.root)
         let expected: [(name: String, minutes: [Int], points: [Int])] = [
             ("overview", [8, 10, 7], [5, 10, 10]), ("setup", [7, 7, 8], [10, 15, 15]),
-            ("execute", [16, 10, 9], [12, 18, 15]),
+            ("execute", [13, 7, 8], [12, 18, 15]),
         ]
         for (name, minutes, points) in expected {
             let found = library.labs.compactMap(\.lab).first { $0.id == "scale-out/\(name)" }
