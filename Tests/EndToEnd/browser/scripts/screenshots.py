@@ -83,7 +83,7 @@ TRIALS = " ".join(
 SCENES = {
     "shards": Moment("mongodb/shard-keys", 2),
     "capacity": Moment(None, command=TRIALS, query="scene=capacity"),
-    "purchase": Moment("patterns/scaling", 4),
+    "purchase": Moment("patterns/scaling", 2),
     "hashing": Moment(
         None,
         command="rebalancer.compare({ nodes: 8 }); rebalancer.compare({ nodes: 8, leaves: 2 })",
