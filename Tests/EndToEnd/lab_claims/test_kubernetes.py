@@ -31,7 +31,7 @@ def test_the_hpa_scales_a_deployment_that_requests_cpu(program):
         "apiVersion": deployment["apiVersion"], "kind": deployment["kind"], "name": deployment["metadata"]["name"]}
     assert (hpa["spec"]["minReplicas"], hpa["spec"]["maxReplicas"]) == (3, 10)
     assert [metric["resource"] for metric in hpa["spec"]["metrics"]] == [
-        {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 65}}]
+        {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 70}}]
     pods = deployment["spec"]["template"]
     assert deployment["spec"]["selector"]["matchLabels"] == pods["metadata"]["labels"]
     assert "replicas" not in deployment["spec"]
