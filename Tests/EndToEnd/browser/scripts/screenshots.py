@@ -83,7 +83,7 @@ TRIALS = " ".join(
 SCENES = {
     "shards": Moment("mongodb/shard-keys", 2),
     "capacity": Moment(None, command=TRIALS, query="scene=capacity"),
-    "purchase": Moment("patterns/scaling", 4),
+    "purchase": Moment("patterns/scaling", 2),
     "hashing": Moment(
         None,
         command="rebalancer.compare({ nodes: 8 }); rebalancer.compare({ nodes: 8, leaves: 2 })",
@@ -101,7 +101,7 @@ SCENES = {
     "requests": Moment(None, command=COLD_CACHE, query="scene=requests"),
     "oplog": Moment("operations/maintenance", 3, command=":restart"),
     "ring": Moment("elastic/rebalancing", 1),
-    "scalers": Moment("elastic/resource-scaling", 2, command=":try up=70 down=40"),
+    "scalers": Moment("elastic/resource-scaling", 2),
     "regions": Moment("mongodb/regional-reads", 1),
     "transactions": Moment("elastic/transactions", 1),
     "documents": Moment("mongodb/modelling", 3),
