@@ -13,3 +13,9 @@ def test_paced_lesson_and_room(program):
         "serve-paced-result", "serve-paced-cpu", "serve-paced-inputs",
         "serve-room-result", "serve-room-playing", "serve-room-frame"}
     assert min(values.values()) > 0
+
+
+@pytest.mark.slow
+def test_exam_start(program):
+    [result] = program.json("bench", "serve", "--part", "exam", "--divisor", "50")
+    assert result["name"] == "serve-exam" and result["value"] > 0

@@ -32,9 +32,9 @@ enum ExamStart {
     }
 
     static func result(_ setup: ServeSetup, store: BenchStore) throws -> BenchResult {
-        let server = try ServeProcess(program: setup.program, store: store, folder: store.folder)
+        let server = try ServeProcess(program: setup.program, store: store)
         defer { server.stop() }
-        let library = LabSearchPath(from: store.folder)
+        let library = LabSearchPath.bundled
         let puzzles = try library.ids().filter { $0.hasPrefix("puzzles/") }.prefix(3).map {
             try PlayableLab.edition(library.texts(of: $0)).lab
         }
