@@ -33,13 +33,16 @@ package struct YAMLNode {
             let scalar = event.data.scalar
             let text = String(decoding: UnsafeBufferPointer(start: scalar.value, count: scalar.length), as: UTF8.self)
             content = .scalar(text, isPlain: scalar.style == YAML_PLAIN_SCALAR_STYLE)
-            (anchor, tag) = (string(scalar.anchor), string(scalar.tag))
+            anchor = string(scalar.anchor)
+            tag = string(scalar.tag)
         case YAML_SEQUENCE_START_EVENT:
             content = .sequence([])
-            (anchor, tag) = (string(event.data.sequence_start.anchor), string(event.data.sequence_start.tag))
+            anchor = string(event.data.sequence_start.anchor)
+            tag = string(event.data.sequence_start.tag)
         case YAML_MAPPING_START_EVENT:
             content = .mapping([])
-            (anchor, tag) = (string(event.data.mapping_start.anchor), string(event.data.mapping_start.tag))
+            anchor = string(event.data.mapping_start.anchor)
+            tag = string(event.data.mapping_start.tag)
         case YAML_ALIAS_EVENT: content = .alias(string(event.data.alias.anchor) ?? "")
         default: return nil
         }

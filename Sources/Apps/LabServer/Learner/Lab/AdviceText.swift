@@ -24,8 +24,8 @@ struct AdviceText {
 
     /// A task whose figure is met has to say itself why it is open, and an editor may cover the caption.
     private var isInCaption: Bool {
-        page.result?.failed?.id == verdict.id && verdict.quantity?.isMet != true
-            && page.live.session.step.exercises.isEmpty
+        let isMet = verdict.quantity?.isMet ?? false
+        return page.result?.failed?.id == verdict.id && !isMet && page.live.session.step.exercises.isEmpty
     }
 
     /// Whether a Check has shown this task's advice, and the task has failed a try or a Check after a later change.

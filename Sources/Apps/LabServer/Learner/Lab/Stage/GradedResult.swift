@@ -21,7 +21,7 @@ struct GradedResult {
         guard page.earlierStep == nil, page.still == nil, page.goal == nil, session.scenarioWarning == nil else {
             return nil
         }
-        let isTry: Bool = session.state.tries.current != nil
+        let isTry = session.state.tries.current != nil
         let run: ShownRun? = page.checkPicture?.run
         if run == nil, session.showsAdvice || isTry, let rule = page.shownVerdicts.firstBrokenRule {
             let title = page.prose.plain(rule.title)
@@ -32,8 +32,8 @@ struct GradedResult {
         }
         let tasks: [Verdict] = page.shownVerdicts.tasks.filter { $0.part != .goal }
         // An editor has its own verdict.
-        let hasJustTried: Bool = page.live.shown.exchanges.last?.isTry == true
-        let isGraded: Bool = session.step.exercises.isEmpty ? isTry || page.hasJustChecked : hasJustTried
+        let hasJustTried = page.live.shown.exchanges.last?.isTry == true
+        let isGraded = session.step.exercises.isEmpty ? isTry || page.hasJustChecked : hasJustTried
         guard run != nil || isGraded, tasks.contains(where: { $0.part == .check }) else { return nil }
         let shown: Verdict? = run.map { page.shownVerdicts[$0.check - 1] }
         let candidates: [Verdict] = [shown].compactMap(\.self) + page.shownVerdicts.brokenConstraints + tasks
@@ -63,7 +63,7 @@ struct GradedResult {
         let scene: any Scene = page.stage.scene
         guard page.showsScene, scene.showsFailure, !parts(on: page, namedIn: scene.caption).isEmpty else { return nil }
         guard let unit = missed?.unit else { return scene.caption }
-        let hasFigure: Bool = scene.caption.split { $0.isWhitespace || ",.:".contains($0) }.contains { word in
+        let hasFigure = scene.caption.split { $0.isWhitespace || ",.:".contains($0) }.contains { word in
             unit.isEmpty ? word.allSatisfy(\.isNumber) : word == unit || unit == "ms" && word == "s"
         }
         return hasFigure ? nil : scene.caption

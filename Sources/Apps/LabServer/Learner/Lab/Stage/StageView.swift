@@ -33,7 +33,7 @@ struct StageView {
         let content =
             isScene ? sceneContent : tabs.chart.map(chartContent) ?? replacement ?? sceneContent
         let result: GradedResult? = page.result
-        let isFailure: Bool = result.map { $0.failed != nil } ?? content.isFailure
+        let isFailure = result.map { $0.failed != nil } ?? content.isFailure
         let player: Markup =
             tabs.chart == nil ? PlayerView(page: page).markup() : #"<div id="player" data-input="chart"></div>"#
         let name = session.step.dashboard == nil || isScene ? "Scene" : "Dashboard"
@@ -68,7 +68,7 @@ struct StageView {
     }
 
     private func checkBanner(marking parts: [String]) -> Markup {
-        let isChecked: Bool = page.hasJustChecked || hasJustTriedRun
+        let isChecked = page.hasJustChecked || hasJustTriedRun
         guard let picture = page.checkPicture else {
             let spotlight: Markup = " data-spotlight=\"\(parts.joined(separator: " "))\""
             return """
@@ -76,8 +76,9 @@ struct StageView {
                 """
         }
         let run = picture.run
-        let isGraded: Bool = isChecked || page.live.session.state.tries.current != nil
-        let title = "\(isGraded ? "This" : "Preview: this") test \(run.hasFailed ? "fails" : "passes")"
+        let isGraded = isChecked || page.live.session.state.tries.current != nil
+        let subject = isGraded ? "This test" : "Preview: this test"
+        let title = "\(subject) \(run.hasFailed ? "fails" : "passes")"
         return """
             <div id="check-run" class="\(run.hasFailed ? "failed" : "passed")" data-shown="\(url: page.address.path("", run.query))">
               <p><b>\(title)</b><span\(if: page.still != nil, " hidden")> \u{B7} \(picture.place)</span></p>
