@@ -61,7 +61,8 @@ package enum ManualSearch {
         """.split(separator: ",").map { $0.split(separator: " ").map(stem) }
     /// These pages use many everyday words, but their sections answer few questions.
     private static let specialistPaths: [String] = [
-        "internals/", "Changelog#", "reference/Models#", "reference/Scenes#", "reference/Shell#",
+        "internals/", "Changelog#", "reference/Models#", "reference/ServiceModels#", "reference/Scenes#",
+        "reference/Shell#",
     ]
     private static let documents: [Document] = Manual.entries.flatMap(Manual.sections).map(Document.init)
     /// These are too many and too short to count in a word's rarity.
