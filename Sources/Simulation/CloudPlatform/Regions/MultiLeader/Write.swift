@@ -19,7 +19,7 @@ extension MultiLeaderStore {
         case .versionVectors:
             let context = context ?? VersionVector(sites: sites.count)
             try check(context, key: key)
-            let write = record(.put, value, key: key, at: site, now: now)
+            let write = record(.put, value, key: key, at: site, now: now, context: context)
             var set = dotted(before)
             set.put(write, at: site, replacing: context)
             hold(.dotted(set), key: key, at: site, after: write)
@@ -82,10 +82,12 @@ extension MultiLeaderStore {
     }
 
     private mutating func record(
-        _ kind: WriteRecord.Kind, _ value: BSONValue, key: Int, at site: Int, now: Micros, seen: Int? = nil
+        _ kind: WriteRecord.Kind, _ value: BSONValue, key: Int, at site: Int, now: Micros, seen: Int? = nil,
+        context: VersionVector? = nil
     ) -> Int {
         sites[site].writes += 1
-        return record(WriteRecord(kind: kind, key: key, site: site, time: now, value: value, seen: seen))
+        return record(
+            WriteRecord(kind: kind, key: key, site: site, time: now, value: value, seen: seen, context: context))
     }
 
     private func dotted(_ state: KeyState?) -> DottedSet {
