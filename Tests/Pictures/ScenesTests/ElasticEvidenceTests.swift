@@ -82,6 +82,20 @@ import Testing
         playground.expectUsable(scene)
     }
 
+    @Test(arguments: [("n1", ["seed", "silent seed", "has joined"]), ("n4", ["silent seed", "silent seed"])])
+    func theTimelineMarksTheSeeds(seed: String, roles: [String]) throws {
+        var playground = try store(rate: 0)
+        try playground.run(
+            "nodes.pause('n3', '45s'); nodes.pause('n4', '45s'); nodes.add('n5', { seeds: ['n3', '\(seed)'] }); wait('20s')"
+        )
+        let scene = playground.scene(RingScene.self, parts: ["timeline", "n1+n2", "n3+n4"])
+        let texts = RenderedScene(scene).texts.map(\.text)
+        #expect(texts.filter(["seed", "silent seed", "has joined"].contains) == roles)
+        #expect(texts.contains("cannot join: no seed answers") == (seed == "n4"))
+        #expect(scene.captionIsFailure == (seed == "n4"))
+        playground.expectUsable(scene)
+    }
+
     @Test(arguments: [
         ("nodes.pause('n2', '20s')", true), ("nodes.pause('n2', '20s'); nodes.pause('n3', '20s')", false),
     ])

@@ -106,6 +106,37 @@ import Testing
         #expect(texts(playground.scene(ReplicasScene.self)).contains(card))
     }
 
+    @Test(arguments: [("1", true), ("'majority'", false)])
+    func writesThatOnlyAMinorityHasAcknowledgedAreMarked(w: String, isMarked: Bool) throws {
+        var playground = try shop(w: w)
+        try playground.run("\(Self.cut); wait('5s')")
+        let scene = playground.scene(ReplicasScene.self)
+        #expect(texts(scene).contains("\u{2713} acknowledged without a majority") == isMarked)
+        var options = RenderOptions()
+        options.goals = [SceneGoal(figure: "9", label: "Lost", limitText: "0", limit: 0, isMet: false, measure: "lost")]
+        let redCells = { (options: RenderOptions) in
+            RenderedScene(scene, options: options).markup.source.contains(/log-[^>]*class="tinted k-bad"/)
+        }
+        #expect(redCells(options) == isMarked)
+        #expect(!redCells(RenderOptions()))
+    }
+
+    @Test(arguments: [(1, "Each stored once"), (2, "40 is stored twice"), (0, "40 is missing")])
+    func aSequenceIsDrawnAroundItsFlaw(copies: Int, card: String) throws {
+        var playground = Playground()
+        try playground.run(
+            """
+            for (let val = 1; val <= 99; val++) {
+              for (let i = 0; i < (val == 40 ? \(copies) : 1); i++) db.inserts.insertOne({ val })
+            }
+            """)
+        let scene = playground.scene(ReplicasScene.self, parts: ["shop.inserts", "sequence"])
+        #expect(texts(scene).contains(card))
+        #expect(texts(scene).count { $0 == (copies == 1 ? "99" : "40") } == max(copies, 1))
+        #expect(scene.captionIsFailure == (copies != 1))
+        playground.expectUsable(scene)
+    }
+
     @Test func aMemberThatIsCutOffIsNotDrawnAsDown() throws {
         var playground = try shop()
         try playground.run("\(Self.cut); wait('6s')")

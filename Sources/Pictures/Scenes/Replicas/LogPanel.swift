@@ -37,6 +37,9 @@ struct LogPanel {
         return log.termSpans.dropFirst().map(\.positions.lowerBound).first { $0 >= log.length - written }
     }
 
+    /// Whether the cells of writes at risk are marked.
+    private var marksRisk: Bool { !view.isDatabase && view.memberAtRisk != nil }
+
     private static func pitch(in row: Rect) -> Double { (row.width - 22) / Double(LogWindow.cells) }
 
     private func drawHeading(in panel: MemberPanel) {
@@ -44,11 +47,12 @@ struct LogPanel {
         let scale: String = "one cell: \(countedWrites(window.cellSize))"
         guard !canvas.isNarrow else {
             let legend: String = view.isDatabase ? "hollow: not applied yet" : "hollow: no majority yet"
-            return panel.drawShortHeading("Logs", notes: [scale, legend])
+            return panel.drawShortHeading("Logs", notes: [scale, marksRisk ? "\u{2713} acknowledged" : legend])
         }
         let title = canvas.text("Logs", at: Point(area.x, 8), .bold, maxWidth: 60, key: "title")
         canvas.text(scale, at: title.right.moved(8, 0), .small, maxWidth: 205, key: "scale")
-        let legend = view.isDatabase ? "hollow: not sent or not applied yet" : "hollow: not on a majority yet"
+        var legend = view.isDatabase ? "hollow: not sent or not applied yet" : "hollow: not on a majority yet"
+        if marksRisk { legend = "\u{2713} acknowledged without a majority" }
         canvas.text(legend, at: Point(area.x, 25), .small, maxWidth: area.width)
     }
 
@@ -96,7 +100,14 @@ struct LogPanel {
             // A busy database always has a few writes in flight, which must not make a cell of hundreds look hollow.
             let decisive = view.isDatabase ? (positions.lowerBound + last) / 2 : last
             let fill: Fill = isLost ? .tinted : decisive < log.settled ? .solid : .dashed
-            canvas.rect(box(cell, positions, in: row), fill, isLost ? lossInk : .term(term), key: "\(term)-\(cell)")
+            let box = box(cell, positions, in: row)
+            if marksRisk, positions.overlaps(log.settled..<log.settled + log.atRisk) {
+                canvas.rect(box, .tinted, canvas.riskInk, key: "\(term)-\(cell)")
+                let tick = Path.line(box.centre.moved(-4, 0), box.centre.moved(-1, 4), box.centre.moved(4, -4))
+                if box.width > 12 { canvas.stroke(tick, canvas.riskInk) }
+            } else {
+                canvas.rect(box, fill, isLost ? lossInk : .term(term), key: "\(term)-\(cell)")
+            }
         }
         guard let fallen, let age = view.loss?.age else { return }
         for (cell, positions) in cells(fallen.positions) {

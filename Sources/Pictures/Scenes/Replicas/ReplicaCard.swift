@@ -14,17 +14,21 @@ struct ReplicaCard {
     private var share: Double?
     private var commands: [SceneCommand] = []
 
-    init(_ view: ReplicaView) {
+    init(_ view: ReplicaView, riskInk: Ink) {
         if let values = view.values, let reader = view.reader {
             describe(values, readBy: reader, in: view)
+        } else if let sequence = view.sequence, !sequence.numbers.isEmpty {
+            describe(sequence)
         } else if let (title, reason) = view.obstacleToWrites {
             say(title, .failure, reason)
         } else if let member = view.memberAtRisk, view.lostAndDoomedWrites > view.lostWrites {
             let reason = "\(member.name) acknowledged them, but the new primary will never get them."
             say("\(countedWrites(view.lostAndDoomedWrites)) lost", .failure, reason)
         } else if let member = view.memberAtRisk, let count = member.log?.atRisk {
-            let reason = "Acknowledged, but only \(view.holder(member.name)) has \(count == 1 ? "it" : "them")."
-            say("\(countedWrites(count)) at risk", .warning, reason)
+            let copies = view.group.members.count { $0.log?.atRisk ?? 0 > 0 }
+            let holders = copies > 1 ? "\(copies) of \(view.group.members.count) members have" : "\(member.name) has"
+            let reason = "Acknowledged, but only \(holders) \(count == 1 ? "it" : "them")."
+            say("\(countedWrites(count)) at risk", riskInk, reason)
         } else if let documents = view.documents, documents.isCompared, view.primary != nil, view.lostWrites == 0 {
             describe(documents)
         } else if let loss = view.loss {
@@ -65,6 +69,11 @@ struct ReplicaCard {
         case .stale: say("Stale read", .failure, "The \(panel.title) is no longer \(value).")
         case .dirty: say("Dirty read", .failure, "No majority has the value \(value), so it can be rolled back.")
         }
+    }
+
+    private mutating func describe(_ panel: SequencePanel) {
+        if let flaw = panel.flaw { return say(flaw.text, .failure, "Each number must be stored exactly once.") }
+        say("Each stored once", .good, "No gap and no copy in the last \(counted(panel.numbers.count, "number")).")
     }
 
     private mutating func describe(_ panel: DocumentPanel) {

@@ -6,6 +6,7 @@ import Wording
 
 extension ReplicaView {
     var caption: String {
+        if let flaw = sequence?.flaw { return "The number \(flaw.text)." }
         let members = group.members
         let primaries = members.filter { $0.role == .primary && $0.state == .running }.map(\.name)
         if primaries.count > 1 { return "\(listed(primaries)) each act as the primary." }

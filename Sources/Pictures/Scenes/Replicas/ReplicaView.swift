@@ -33,6 +33,7 @@ struct ReplicaView: Equatable {
     var alert: TrafficSnapshot.Alert?
     var documents: DocumentPanel?
     var values: ValuePanel?
+    var sequence: SequencePanel?
 
     /// The maximum number of voting members in a replica set.
     private static let maxMembers = 7

@@ -64,7 +64,9 @@ package struct ReplicasScene: Scene {
             view.isAboutMajority = focus.names.contains(Self.majorityPart)
             if topic == .cpu { view.alert = sandbox.platform.alertStates(ofMetrics: "database_cpu").first }
             view.values = values
-            if database == nil, let set, let namespace = namespaces.first {
+            if focus.names.contains(SequencePanel.part), let namespace = namespaces.first {
+                view.sequence = SequencePanel(namespace, in: sandbox.cluster)
+            } else if database == nil, let set, let namespace = namespaces.first {
                 view.documents = DocumentPanel(
                     namespace, others: Array(namespaces.dropFirst()), on: set, in: sandbox.cluster)
             }
@@ -93,6 +95,8 @@ package struct ReplicasScene: Scene {
         canvas.named(["clients"]) { ReplicaClientColumn(view: view, circle: circle).draw(on: canvas) }
         if let values = view.values {
             canvas.named(["documents"]) { values.draw(in: panel) }
+        } else if let sequence = view.sequence {
+            canvas.named([SequencePanel.part]) { sequence.draw(in: panel) }
         } else if canvas.options.isThumbnail, let documents = view.documents {
             for (row, box) in zip(documents.rows, Rect(470, 20, 240, 260).rows(documents.rows.count, gap: 12)) {
                 canvas.node(box, "\(documents.collection) #\(row.id)", border: .good, fill: .tinted)
@@ -106,7 +110,7 @@ package struct ReplicasScene: Scene {
         }
         guard !canvas.options.isThumbnail else { return }
         view.documents?.draw(on: canvas)
-        ReplicaCard(view).draw(on: canvas)
+        ReplicaCard(view, riskInk: canvas.riskInk).draw(on: canvas)
     }
 
     private func drawTitle(of view: ReplicaView, on canvas: Canvas) {
@@ -135,10 +139,12 @@ package struct ReplicasScene: Scene {
     }
 
     package var extraParts: [String] {
-        Topic.allCases.map(\.rawValue) + [Self.termsPart, Self.votesPart, Self.majorityPart] + dataParts
+        Topic.allCases.map(\.rawValue) + [Self.termsPart, Self.votesPart, Self.majorityPart, SequencePanel.part]
+            + dataParts
     }
 
     package var caption: String { view?.caption ?? "There is no replica set or database yet." }
+    package var captionIsFailure: Bool { view?.sequence?.flaw != nil }
     package var headlines: [Headline] { view?.headlines ?? [] }
     package var tables: [SceneTable] { view?.tables ?? [] }
     package var level: Level? { view?.level }
@@ -155,6 +161,11 @@ package struct ReplicasScene: Scene {
         guard let view, let before = earlier.view, before.group.name == view.group.name else { return [] }
         return ReplicaEvents(before: before, now: view).all
     }
+}
+
+extension Canvas {
+    /// Writes at risk are a failure if the task has seen the run lose them.
+    var riskInk: Ink { misses("lost") ? .failure : .warning }
 }
 
 extension Cluster {

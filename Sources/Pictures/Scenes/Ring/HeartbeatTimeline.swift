@@ -112,7 +112,7 @@ struct HeartbeatTimeline: NodeRows, Sendable, Equatable {
     private func isCounted(_ silence: Silence) -> Bool { silence.outage.start.inSeconds >= start }
     private var longestCrash: Silence? { silences.filter { !$0.outage.beganAsPause }.max { $0.seconds < $1.seconds } }
 
-    var isFailing: Bool { silences.contains { $0.isFalsePositive || $0.isAlone } }
+    var isFailing: Bool { store.hasOnlySilentSeeds || silences.contains { $0.isFalsePositive || $0.isAlone } }
     var extents: [Scale: Double] { [.timeSpan: now - start] }
 
     var caption: String? {
@@ -248,6 +248,19 @@ struct HeartbeatTimeline: NodeRows, Sendable, Equatable {
             counted(hiddenCount, "more node"), at: Point(canvas.bounds.maxX, 7), .small, anchor: .end, maxWidth: 100)
     }
 
+    /// A node's part in a removal, or in the join of the latest node.
+    private func role(of member: StoreSnapshot.Member) -> (text: String, ink: Ink)? {
+        if member.isLeaving { return store.lastRun?.failure == nil ? ("draining", .dim) : ("drain failed", .failure) }
+        guard let rumour = store.rumour else { return nil }
+        if member.id == rumour.newcomer {
+            if store.hasOnlySilentSeeds { return ("cannot join: no seed answers", .failure) }
+            return member.isJoining ? ("asks its seeds", .dim) : ("has joined", .good)
+        }
+        guard rumour.seeds.contains(member.id) else { return nil }
+        if member.process == .running { return ("seed", .accent) }
+        return ("silent seed", store.hasOnlySilentSeeds ? .failure : .warning)
+    }
+
     private func draw(_ member: StoreSnapshot.Member, in row: Rect, x: (Double) -> Double, on canvas: Canvas) {
         let lane = Self.lane(in: row, on: canvas)
         func bar(_ from: Double, _ to: Double) -> Rect { Rect(x(from), lane.y, x(to) - x(from), lane.height) }
@@ -266,11 +279,10 @@ struct HeartbeatTimeline: NodeRows, Sendable, Equatable {
         }
         let pitch = x(start + StoreSnapshot.heartbeatSeconds) - x(start)
         canvas.stroke(ticks, member.ink, width: min(canvas.pick(2, narrow: 1.2), pitch / 4))
-        if member.isLeaving {
-            let hasFailed = store.lastRun?.failure != nil
-            canvas.textIfFree(
-                hasFailed ? "drain failed" : "draining", at: Point(lane.maxX, lane.y - canvas.pick(8.5, narrow: 7)),
-                .bold, hasFailed ? .failure : .dim, anchor: .end)
+        if let role = role(of: member) {
+            if !member.isLeaving { canvas.rect(row.inset(-2, 2), .wash, role.ink, radius: 5) }
+            let point = Point(lane.maxX - 2, lane.y - canvas.pick(8.5, narrow: 7))
+            canvas.textIfFree(role.text, at: point, .bold, role.ink, anchor: .end)
         }
         for silence in silences.reversed() {
             let box = bar(silence.start, silence.end ?? now)

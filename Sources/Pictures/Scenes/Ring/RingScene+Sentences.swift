@@ -6,6 +6,9 @@ import Wording
 extension RingScene {
     package var caption: String {
         guard !store.members.isEmpty else { return "The store has no nodes yet." }
+        if aspect == .gossip || aspect == .timeline, store.hasOnlySilentSeeds, let rumour = store.rumour {
+            return "\(name(of: rumour.newcomer)) cannot join, because all of its seeds are silent."
+        }
         if let caption = rows?.caption { return caption }
         if aspect == .partitions, let ring { return PartitionRows(scene: self, ring: ring).caption }
         if let ring { return caption(of: ring) }
@@ -69,7 +72,6 @@ extension RingScene {
         }
         guard let rumour = store.rumour else { return "All nodes know each other from a common list." }
         let newcomer = name(of: rumour.newcomer)
-        if hasOnlySilentSeeds { return "\(newcomer) cannot join, because all of its seeds are silent." }
         if rumour.knownBy.isEmpty { return "\(newcomer) knows only its seeds, and none has answered yet." }
         let unaware = store.members.filter { $0.id != rumour.newcomer && !rumour.knownBy.contains($0.id) }
         return unaware.isEmpty

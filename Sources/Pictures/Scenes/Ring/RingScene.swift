@@ -73,14 +73,8 @@ package struct RingScene: Scene {
         return store.hasData || store.isConfigured ? .data : .heartbeats
     }
 
-    package var captionIsFailure: Bool { rows?.isFailing ?? (aspect == .gossip && hasOnlySilentSeeds) }
+    package var captionIsFailure: Bool { rows?.isFailing ?? (aspect == .gossip && store.hasOnlySilentSeeds) }
     package var extents: [Scale: Double] { rows?.extents ?? [.nodeSize: largest] }
-
-    /// Whether a node cannot join, because none of its seeds runs.
-    var hasOnlySilentSeeds: Bool {
-        guard let rumour = store.rumour, rumour.knownBy.isEmpty else { return false }
-        return !store.members.contains { rumour.seeds.contains($0.id) && $0.process == .running }
-    }
 
     package func draw(on canvas: Canvas, target: RingScene?) {
         guard !store.members.isEmpty else {
@@ -264,6 +258,14 @@ protocol NodeRows {
 extension Ink {
     /// A store numbers its nodes from 1.
     static func storeNode(_ id: Int) -> Ink { .owner(id - 1) }
+}
+
+extension StoreSnapshot {
+    /// Whether a node cannot join, because none of its seeds runs.
+    var hasOnlySilentSeeds: Bool {
+        guard let rumour, rumour.knownBy.isEmpty else { return false }
+        return !members.contains { rumour.seeds.contains($0.id) && $0.process == .running }
+    }
 }
 
 extension StoreSnapshot.Member {
