@@ -12,8 +12,7 @@ extension Shell {
             # The shell
 
             Learners, labs and checks use a subset of mongosh's JavaScript. Each namespace below has a page with its methods and
-            their options. To look one up, run `shardlab docs insertMany`, or `help("traffic.start")` in the shell. These pages are
-            generated from the tables that also drive dispatch, completion and `help()`.
+            their options. To look one up, run `shardlab docs insertMany`, or `help("traffic.start")` in the shell.
 
             Values, functions, loops, templates and destructuring work as in JavaScript. `async`, `await` and `Promise.all` are accepted, and calls still run one after the other.
             There are no other promises, and no classes, modules or labels. Dates are in UTC, and the current time is the sandbox's virtual time. Regular expressions match
@@ -29,26 +28,24 @@ extension Shell {
             running command. A copied prompt is ignored. `load("setup.js")`, on a line of its own, runs the lines of a file as if they
             were typed, up to the first error.
 
-            To monitor the cluster during a long command, use `meanwhile`. Its second function runs on a copy, so it can change nothing:
-
-            ```js
-            meanwhile(
-              () => sh.reshardCollection("shop.orders", { region: 1 }),
-              () => db.getSiblingDB("admin").aggregate([{ $currentOp: { allUsers: true } }]).map(op => op.desc).toArray())
-            ```
-
 
             """
         text +=
             index("MongoDB", NamespacePage.database)
             + index("The sandbox", NamespacePage.sandbox, introduction: resultsNote)
-            + commandLineSection + scenarioSection + index("The language", [NamespacePage.language])
-        while text.hasSuffix("\n\n") { text.removeLast() }
+            + commandLineSection + scenarioSection + languageSection
         return text
     }
 
     private static let resultsNote =
         "These pages show each method's result. `...` shortens lists and strings, and `*` stands for keys that vary.\n\n"
+
+    private static let languageSection: String = """
+        ## The language
+
+        [The language's reference](../shell/language.md) has the methods of JavaScript's built-in types and of BSON values.
+
+        """
 
     private static var commandLineSection: String {
         let rows = HostHelp.programs.map { program in
