@@ -65,14 +65,11 @@ package struct PoolsScene: Scene {
         }
         let servers = pools.servers.map {
             [$0.host, $0.role.rawValue, "\($0.connections)", "\($0.reads)", "\($0.staleReads)"]
-                + [Figure.percent($0.cores?.utilisation ?? 0), "\($0.cores?.queued ?? 0)"]
         }
         return [
             SceneTable("Loads", columns: ["load", "state", "pools", "answered", "failed"], rows: loads),
             SceneTable("Pools", columns: ["pool", "server", "in use", "open", "size", "waiting"], rows: rows),
-            SceneTable(
-                "Servers", columns: ["server", "role", "connections", "reads", "stale reads", "CPU", "queue"],
-                rows: servers),
+            SceneTable("Servers", columns: ["server", "role", "connections", "reads", "stale reads"], rows: servers),
             heap.table,
         ]
     }
@@ -87,9 +84,6 @@ extension PoolsSnapshot.Client {
 
 extension PoolsSnapshot.Load {
     var failed: Int { failures.reduce(0) { $0 + $1.count } }
-
-    /// "users" for the load `users-2`. A quantity marks the load by this name.
-    var kind: String { String(name.prefix { $0 != "-" }) }
 
     var detail: String { isRunning ? users.map { counted($0, "user") } ?? TrafficWords.rate(rate ?? 0) : "ended" }
 }

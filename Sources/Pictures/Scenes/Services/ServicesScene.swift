@@ -47,22 +47,7 @@ package struct ServicesScene: Scene {
             return canvas.placeholder("There are no services yet. traffic.service creates one.")
         }
         MapDrawing(scene: self, canvas: canvas).draw()
-        if let queuePanel {
-            canvas.named(["keys", "caches", queuePanel.service.name]) {
-                canvas.group("queue") { queuePanel.draw(on: canvas) }
-            }
-        } else if let keyPanel {
-            canvas.named(["keys", "caches"]) { canvas.group("keys") { keyPanel.draw(on: canvas) } }
-        }
-    }
-
-    /// It replaces the keys if there is only one.
-    private var queuePanel: QueuePanel? {
-        guard let cache = keyPanel?.cache, cache.keys.map(\.keyCount) == [1],
-            let call = calls.first(where: { $0.cache == cache }),
-            let service = map.services.first(where: { call.services.contains($0.name) })
-        else { return nil }
-        return QueuePanel(call: call, service: service)
+        if let keyPanel { canvas.named(["keys", "caches"]) { canvas.group("keys") { keyPanel.draw(on: canvas) } } }
     }
 
     var keyPanel: KeyPanel? {

@@ -140,15 +140,7 @@ extension Platform {
         return PoolsSnapshot.Server(
             host: view.host, role: poolRole(of: view.node, cluster),
             hasSlowDisk: cluster.network.diskFactor(view.node) > 1, connections: connections, capacity: capacity,
-            reads: total(\.reads), staleReads: total(\.lostReads), cores: poolCores(of: view.node))
-    }
-
-    private func poolCores(of node: NodeID) -> PoolsSnapshot.Cores? {
-        guard let place = pools.stations.firstIndex(where: { $0.node == node }) else { return nil }
-        let station = pools.stations[place]
-        let computing = pools.requests.count { $0.station == place && $0.phase == .computing }
-        return PoolsSnapshot.Cores(
-            count: station.cores, utilisation: station.utilisation(at: now), queued: max(computing - station.cores, 0))
+            reads: total(\.reads), staleReads: total(\.lostReads))
     }
 
     private func poolRole(of node: NodeID, _ cluster: Cluster) -> PoolsSnapshot.Server.Role {

@@ -65,14 +65,6 @@ package struct PoolsSnapshot: Sendable, Equatable {
         package let isFailing: Bool
     }
 
-    package struct Cores: Sendable, Equatable {
-        package let count: Int
-        /// From 0 to 1.
-        package let utilisation: Double
-        /// The requests that wait for a core.
-        package let queued: Int
-    }
-
     package struct Server: Sendable, Equatable {
         package enum Role: String, Sendable {
             case primary, secondary, router, starting, down
@@ -87,8 +79,6 @@ package struct PoolsSnapshot: Sendable, Equatable {
         /// The reads that it served for the snapshot's loads.
         package let reads: Int
         package let staleReads: Int
-        /// Nil until it has worked for a pool.
-        package let cores: Cores?
     }
 
     package let clients: [Client]

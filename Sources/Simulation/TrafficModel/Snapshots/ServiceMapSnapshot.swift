@@ -62,8 +62,6 @@ package struct ServiceMapSnapshot: Sendable, Equatable {
         /// Requests and messages.
         package let queued: Int
         package let oldestSeconds: Double
-        /// The callers of the first hundred requests in its longest queue, the oldest first.
-        package let queue: [String]
         package let workers: Int
         /// Its size as configured. Draining servers do not count.
         package let serverCount: Int
@@ -74,7 +72,6 @@ package struct ServiceMapSnapshot: Sendable, Equatable {
     }
 
     package static let seconds: Int64 = 5
-    fileprivate static let maxQueueLength: Int = 100
 
     package let callers: [Caller]
     package let balancers: [TrafficSnapshot.Balancer]
@@ -173,9 +170,6 @@ extension TrafficWorld {
         let own = service.servers.map { servers[Int($0)] }
         let usage = usage(ofService: index, since: now - .seconds(ServiceMapSnapshot.seconds))
         let ages = own.filter { $0.waiting.first >= 0 }.map { now - requests[$0.waiting.first].enqueued }
-        let head = own.max { $0.queued < $1.queued }?.waiting.first ?? TrafficRequest.none
-        let slots = sequence(first: head) { $0 < 0 ? nil : requests[$0].next }.prefix(ServiceMapSnapshot.maxQueueLength)
-        let senders = slots.filter { $0 >= 0 }.map { Int(requests[$0].client) }
         func rank(_ server: TrafficServer) -> Int { server.state == .down ? 0 : server.slowdownFactor > 1 ? 1 : 2 }
         return ServiceMapSnapshot.Service(
             name: service.settings.name, servers: own.sorted { rank($0) < rank($1) }.map(\.name),
@@ -185,7 +179,6 @@ extension TrafficWorld {
             busy: usage?.workers ?? 0, cpu: usage?.cpu ?? 0, isJustResized: own.contains { $0.resizedAt == now },
             queued: own.reduce(Int(service.messages.count)) { $0 + Int($1.queued) },
             oldestSeconds: ages.reduce(oldestMessageAge(of: index) ?? 0, max).inSeconds,
-            queue: senders.filter(clients.indices.contains).map { clients[$0].settings.name },
             workers: own.reduce(0) { $0 + Int($1.workers) }, serverCount: own.count { $0.state != .draining },
             workersPerServer: service.settings.workers, receivesMessages: receivesMessages(index),
             store: service.store >= 0 ? services[Int(service.store)].settings.name : nil)

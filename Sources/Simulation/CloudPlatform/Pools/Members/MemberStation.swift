@@ -5,23 +5,12 @@ import SimKernel
 ///
 /// Docs/reference/Models.md lists the figures.
 struct MemberStation: Sendable, Hashable {
-    /// The work that the cores had done at some time.
-    private struct Reading: Sendable, Hashable {
-        var time: Micros = 0
-        var done: Micros = 0
-    }
-
-    private static let readingInterval: Micros = .seconds(1 as Int64)
-
     let node: NodeID
     private(set) var cores: Int
     private var processor: ServerQueue
     private var disk = ServerQueue(servers: 1)
     /// The number of operations in progress.
     private(set) var active = 0
-    /// Only scenes use these.
-    private var earlier = Reading()
-    private var latest = Reading()
 
     init(node: NodeID, cores: Int) {
         self.node = node
@@ -31,20 +20,9 @@ struct MemberStation: Sendable, Hashable {
 
     /// Queues an operation for a core, and returns when it will finish there.
     mutating func compute(_ work: Double, contention: Double, at now: Micros) -> Micros {
-        if now - latest.time >= Self.readingInterval {
-            earlier = latest
-            latest = Reading(time: now, done: processor.done(by: now))
-        }
         active += 1
         let crowd = 1 + contention * Double(max(0, active - cores))
         return processor.accept(at: now, service: .seconds(work * crowd))
-    }
-
-    /// The share of the last second or two in which the cores worked.
-    func utilisation(at now: Micros) -> Double {
-        let start = now - earlier.time > 3 * Self.readingInterval ? latest : earlier
-        let share = Double(processor.done(by: now) - start.done) / Double(max(now - start.time, 1)) / Double(cores)
-        return min(max(share, 0), 1)
     }
 
     /// How long an operation that arrives now waits for a core.
