@@ -406,7 +406,12 @@ def test_stored_work_is_submitted_and_verified_with_the_same_points(program, sto
 
 
 def test_submissions_verify_with_the_same_results(program, folder):
-    shutil.copytree(folder / "submissions", program.folder / "submissions")
-    expected = recorded(folder, "verify.json")
+    """A file that several releases have is verified with the last of them."""
+    later = {file.read_bytes() for version in VERSIONS[VERSIONS.index(folder.name) + 1:]
+             for file in (RELEASED / version).glob("submissions/*")}
+    expected = [each for each in recorded(folder, "verify.json") if (folder / each["file"]).read_bytes() not in later]
+    (program.folder / "submissions").mkdir()
+    for each in expected:
+        shutil.copy(folder / each["file"], program.folder / each["file"])
     install_packs(program, folder)
     assert_contains(program.json("verify", "submissions", "--data-dir", "packs"), expected)
