@@ -173,7 +173,9 @@ extension CommandLineTests {
             }
         }
 
-        @Test("Every lab shows something to do within its first 30 rows", arguments: WrongAnswerTests.labs)
+        @Test(
+            "Every lab shows something to do within its first 30 rows",
+            arguments: sampled(every: 8, of: WrongAnswerTests.labs))
         func firstScreen(lab: String) throws {
             let shardlab = try Shardlab()
             try shardlab.copyLabs("labs")

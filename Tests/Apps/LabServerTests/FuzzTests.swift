@@ -5,6 +5,7 @@ import LabHosting
 import NIOCore
 import SimKernel
 import Storage
+import TestSupport
 import Testing
 
 @testable import LabServer
@@ -30,7 +31,9 @@ struct FuzzTests {
             ```
             """
 
-    @Test("No request causes a server error or earns points without help being recorded", arguments: UInt64(1)...4)
+    @Test(
+        "No request causes a server error or earns points without help being recorded",
+        arguments: UInt64(1)...sampled(1, full: 4))
     func requests(seed: UInt64) async throws {
         let site = try Site(text: Self.lab)
         var random = RandomRequests(generator: Generator(seed: seed))

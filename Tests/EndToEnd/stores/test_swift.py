@@ -17,8 +17,10 @@ EXPIRING = "RemoteStopTests"
 WITHOUT_POSTGRES = """
     AsyncLock AttemptLock AttemptScore BadFile BatchWriter ClassDate CommandHistory CourseRules DataFolder
     LongComputationQueue Migration ReplacedFile Sharing ZoneFile""".split()
-# These test scheduling and caches, with queries that other suites run too.
-ONLY_WITH_ALL = ["Computation", "External", "Fairness", "Memory"]
+# The gate runs these only on SQLite. It uses PostgreSQL for connections, concurrent writers, copies, privacy and exams.
+ONLY_WITH_ALL = """
+    AttemptCache AttemptStatus Computation CurrentAttempt DataFile External Fairness Input LearnerName LeastSeenCase
+    Member Memory PackStore People Platform Recovery Reviewer SameAttempt SavedLab SetUp""".split()
 
 pytestmark = pytest.mark.timeout(TIMEOUT + 60)
 

@@ -17,7 +17,7 @@ struct GivingUpTests {
         _ = session.handle(.check)
     }
 
-    @Test(arguments: sampled(every: 15, of: LabsFolder.bundled.ids()))
+    @Test(arguments: sampled(every: 30, of: LabsFolder.bundled.ids()))
     func everyStepCanBeGivenUpAndTheNextOneSolved(lab: String) throws {
         let first: Session = try start(lab)
         try giveUpEveryStep(from: first)

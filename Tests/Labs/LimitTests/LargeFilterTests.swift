@@ -12,7 +12,7 @@ import Testing
         return bench
     }
 
-    @Test(arguments: 0..<18)
+    @Test(arguments: 0..<sampled(9, full: 18))
     func workGrowsLinearly(seed: Int) throws {
         var bench = try prepared(seed: seed)
         let work = [150, 1_500].map { (size: Int) -> Int in

@@ -11,7 +11,7 @@ struct LargeLabTests {
     ]
 
     /// Texts at the size limit on which a naive parser takes quadratic time.
-    @Test(arguments: sampled(every: 6, of: patterns))
+    @Test(arguments: sampled(every: 12, of: patterns))
     func parsesAFileOfOneRepeatedPattern(_ part: String) {
         let head = SampleLab.frontMatter
         let places = [

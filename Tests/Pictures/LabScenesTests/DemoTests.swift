@@ -64,7 +64,7 @@ struct DemoTests {
         return try Session(lab, identity: SessionIdentity(lab: lab.id, learner: "learner-1"), mode: mode)
     }
 
-    @Test("A bundled lab runs each card's commands and passes", arguments: sampled(every: 4, of: files))
+    @Test("A bundled lab runs each card's commands and passes", arguments: sampled(every: 20, of: files))
     func bundled(file: String) throws {
         let url = Self.folder.appending(path: file)
         var session = try start(String(contentsOf: url, encoding: .utf8), path: url.path)

@@ -171,7 +171,7 @@ import Testing
 
     private static let shipped = ((try? Library.load(root: labs.path))?.labs ?? []).compactMap(\.lab)
 
-    @Test(arguments: sampled(every: 3, of: shipped.map(\.id)))
+    @Test(arguments: sampled(every: 15, of: shipped.map(\.id)))
     func everyPlaybackOfALabIsReadableAndEndsInThePresent(id: String) throws {
         let lab = try #require(Self.shipped.first { $0.id == id })
         var session = try Session(lab, identity: SessionIdentity(lab: id, learner: "ann", practiceSeed: 7))

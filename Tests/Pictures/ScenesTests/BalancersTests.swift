@@ -3,6 +3,7 @@ import CloudPlatform
 import LabSandbox
 import LabViews
 import SimKernel
+import TestSupport
 import Testing
 import TrafficModel
 import Wording
@@ -75,7 +76,7 @@ import Wording
         playground.expectUsable(scene)
     }
 
-    @Test(arguments: 1...8 as ClosedRange<UInt64>)
+    @Test(arguments: UInt64(1)...sampled(2, full: 8))
     func figuresEqualThoseOfTheShell(seed: UInt64) throws {
         var generator = Generator(seed: seed)
         var playground = try shop(check: "{}", seed: seed)

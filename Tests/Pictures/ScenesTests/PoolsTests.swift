@@ -3,6 +3,7 @@ import CloudPlatform
 import LabSandbox
 import LabViews
 import SimKernel
+import TestSupport
 import Testing
 
 @testable import Scenes
@@ -36,7 +37,7 @@ import Testing
         playground.expectUsable(scene)
     }
 
-    @Test(arguments: 1...6 as ClosedRange<UInt64>)
+    @Test(arguments: UInt64(1)...sampled(2, full: 6))
     func figuresEqualThoseOfTheShell(seed: UInt64) throws {
         var generator = Generator(seed: seed)
         var playground = try crowded(size: Int(generator.below(40)) + 1, seed: seed)

@@ -4,6 +4,7 @@ import LabSandbox
 import LabViews
 import ShardCluster
 import SimKernel
+import TestSupport
 import Testing
 
 @testable import Scenes
@@ -263,7 +264,7 @@ import Testing
             events.count { $0.hasSuffix("saw no primary for 10 s, called an election and won 2 of 3 votes.") } == 1)
     }
 
-    @Test(arguments: 1...6 as ClosedRange<UInt64>) func figuresOfASetEqualTheShells(seed: UInt64) throws {
+    @Test(arguments: UInt64(1)...sampled(2, full: 6)) func figuresOfASetEqualTheShells(seed: UInt64) throws {
         var playground = try shop(w: seed.isMultiple(of: 2) ? "1" : "'majority'", seed: seed)
         var generator = Generator(seed: seed)
         for _ in 0..<5 {

@@ -1,5 +1,6 @@
 import LabSandbox
 import SimKernel
+import TestSupport
 import Testing
 
 @testable import CloudPlatform
@@ -82,7 +83,7 @@ import Testing
         return gaps
     }
 
-    @Test(arguments: 1...16 as ClosedRange<UInt64>)
+    @Test(arguments: UInt64(1)...sampled(3, full: 16))
     func tracedTrafficEqualsTheClientsStatistics(seed: UInt64) throws {
         let playground = try play(Self.trafficScript(seed: seed), seed: seed)
         let (all, world) = (requests(in: playground), playground.sandbox.platform.traffic)
@@ -99,7 +100,7 @@ import Testing
         #expect(Int64(sent) == db.issued)
     }
 
-    @Test(arguments: 1...3 as ClosedRange<UInt64>)
+    @Test(arguments: UInt64(1)...sampled(1, full: 3))
     func tracedPoolsEqualTheirRuns(seed: UInt64) throws {
         let playground = try play(Self.poolScript(seed: seed), seed: seed)
         let all = requests(in: playground)

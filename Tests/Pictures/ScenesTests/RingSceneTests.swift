@@ -4,6 +4,7 @@ import ElasticModel
 import LabSandbox
 import LabViews
 import SimKernel
+import TestSupport
 import Testing
 
 @testable import Scenes
@@ -64,7 +65,7 @@ import Testing
         try expectGolden(playground.scene(RingScene.self), "ring-gossip")
     }
 
-    @Test(arguments: 1...12 as ClosedRange<UInt64>) func figuresEqualTheShells(seed: UInt64) throws {
+    @Test(arguments: UInt64(1)...sampled(3, full: 12)) func figuresEqualTheShells(seed: UInt64) throws {
         var random = Generator(seed: seed)
         let (count, points) = (3 + Int(random.below(5)), 1 + Int(random.below(60)))
         var playground = try store(nodes: count, points: points, keys: 5_000, seed: seed)

@@ -3,6 +3,7 @@ import CloudPlatform
 import ElasticModel
 import LabViews
 import SimKernel
+import TestSupport
 import Testing
 
 @testable import Scenes
@@ -99,7 +100,7 @@ import Testing
         #expect(abs((run.serviceLevel ?? -1) - (try playground.run("elastic.report().sloRequests").double ?? 2)) < 1e-3)
     }
 
-    @Test(arguments: 1...10 as ClosedRange<UInt64>) func figuresEqualTheShells(seed: UInt64) throws {
+    @Test(arguments: UInt64(1)...sampled(2, full: 10)) func figuresEqualTheShells(seed: UInt64) throws {
         var random = Generator(seed: seed)
         var playground = try app(rate: 20 + Int(random.below(120)), seed: seed)
         try playground.run("scaler.create('hpa', { target: 'service/api', \(Self.hpa) })")

@@ -4,6 +4,7 @@ import LabSandbox
 import LabViews
 import ShardCluster
 import SimKernel
+import TestSupport
 import Testing
 
 @testable import Scenes
@@ -209,7 +210,7 @@ import Testing
         playground.expectUsable(moving)
     }
 
-    @Test(arguments: 1...6 as ClosedRange<UInt64>)
+    @Test(arguments: UInt64(1)...sampled(2, full: 6))
     func figuresEqualTheShells(seed: UInt64) throws {
         var generator = Generator(seed: seed)
         var playground = try shop(shards: Int(generator.int(in: 2...5)), key: "{ key: 1 }", seed: seed)

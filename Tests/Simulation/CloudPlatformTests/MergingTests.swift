@@ -1,6 +1,7 @@
 import BSON
 import PlatformCore
 import SimKernel
+import TestSupport
 import Testing
 
 @testable import CloudPlatform
@@ -60,7 +61,7 @@ import Testing
 
     @Test("join is commutative, associative and idempotent", arguments: policies())
     func laws(policy: ConflictPolicy) throws {
-        for seed in UInt64(1)...40 {
+        for seed in UInt64(1)...sampled(8, full: 40) {
             let states = try run(policy, seed: seed).states
             for a in states {
                 #expect(joined(a, a) == a, "seed \(seed)")
@@ -77,7 +78,7 @@ import Testing
     /// Every order of up to five messages, each delivered twice, gives one state.
     @Test("all orders of delivery converge", arguments: policies())
     func orders(policy: ConflictPolicy) throws {
-        for seed in UInt64(1)...20 {
+        for seed in UInt64(1)...sampled(4, full: 20) {
             let states = Array(try run(policy, seed: seed).states.suffix(5))
             let results = permutations(states).map { order in
                 (order + order.reversed()).dropFirst().reduce(order[0]) { joined($0, $1) }
@@ -89,7 +90,7 @@ import Testing
     /// Whatever was delivered before, exchanging all states makes the leaders equal, and counters exact.
     @Test("leaders converge after exchanging all states", arguments: policies())
     func exchange(policy: ConflictPolicy) throws {
-        for seed in UInt64(1)...100 {
+        for seed in UInt64(1)...sampled(20, full: 100) {
             var store = try run(policy, seed: seed).store
             for _ in 0..<2 {
                 for from in store.sites.indices {

@@ -4,6 +4,7 @@ import LabSandbox
 import QueryLanguage
 import ShardCluster
 import SimKernel
+import TestSupport
 import Testing
 
 /// 600 orders of 300 customers, on three shards of two vCPUs each.
@@ -138,7 +139,7 @@ private func expect(
         expect(try shop.figure("p95Ms") - 0.7, near: times.sorted()[47_500], within: 0.15)
     }
 
-    @Test(arguments: 1...12)
+    @Test(arguments: 1...sampled(2, full: 12))
     func meanCostIsCloseToTheExactMeanOnSkewedData(seed: Int) throws {
         var shop = try Shop()
         try shop.run(["delete": "orders", "deletes": [["q": [:], "limit": 0]]])

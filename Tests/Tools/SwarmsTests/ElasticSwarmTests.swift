@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 struct ElasticSwarmTests {
-    @Test(arguments: UInt64(1)...sampled(4, full: 12))
+    @Test(arguments: UInt64(1)...sampled(1, full: 12))
     func holds(seed: UInt64) {
         let report = ElasticSwarm.run(seed: seed)
         #expect(report.violations == [], "\(report.replay)")
@@ -15,7 +15,7 @@ struct ElasticSwarmTests {
         #expect(hashes[0] == hashes[1] && hashes[0] != hashes[2])
     }
 
-    @Test(arguments: InjectedElasticBug.allCases.prefix(sampled(3, full: .max)))
+    @Test(arguments: InjectedElasticBug.allCases.prefix(sampled(1, full: .max)))
     func finds(_ bug: InjectedElasticBug) {
         let found = (1...100 as ClosedRange<UInt64>).lazy.map { ElasticSwarm.run(seed: $0, injectedBugs: [bug]) }
             .first { !$0.violations.isEmpty }

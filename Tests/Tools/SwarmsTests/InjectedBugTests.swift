@@ -1,4 +1,5 @@
 import ShardCluster
+import TestSupport
 import Testing
 
 @testable import Swarms
@@ -7,7 +8,7 @@ import Testing
 struct InjectedBugTests {
     private static let limit: UInt64 = 1_000
 
-    @Test(arguments: InjectedBug.allCases) func isFound(_ bug: InjectedBug) throws {
+    @Test(.slow, arguments: InjectedBug.allCases) func isFound(_ bug: InjectedBug) throws {
         let found = (1...Self.limit).lazy.map { Swarm.run(seed: $0, injectedBugs: [bug]) }.first {
             !$0.violations.isEmpty
         }

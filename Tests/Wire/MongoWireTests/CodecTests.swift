@@ -1,5 +1,6 @@
 import BSON
 import SimKernel
+import TestSupport
 import Testing
 
 @testable import MongoWire
@@ -88,7 +89,7 @@ import Testing
     }
 
     /// Nothing traps, and whatever is accepted is valid BSON, which the cluster reads without checks.
-    @Test(arguments: 1...4 as ClosedRange<UInt64>)
+    @Test(arguments: UInt64(1)...sampled(1, full: 4))
     func damagedMessages(seed: UInt64) throws {
         var generator = Generator(seed: seed)
         var accepted = 0

@@ -31,7 +31,7 @@ extension FuzzTests {
         #expect(try !site.classes.administrators().isEmpty)
     }
 
-    @Test("A damaged upload is read or refused", arguments: UInt64(1)...2)
+    @Test("A damaged upload is read or refused", arguments: UInt64(1)...sampled(1, full: 2))
     func damagedUploads(seed: UInt64) async throws {
         let site = try ManagedSite()
         var random = RandomStaffForms(generator: Generator(seed: seed), people: [])

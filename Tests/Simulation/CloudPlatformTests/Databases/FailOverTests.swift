@@ -1,6 +1,7 @@
 import BSON
 import ShardCluster
 import SimKernel
+import TestSupport
 import Testing
 
 @testable import CloudPlatform
@@ -156,7 +157,7 @@ import Testing
     }
 
     @Test func acknowledgedWritesSurvive() throws {
-        for seed in 1...40 as ClosedRange<UInt64> {
+        for seed in UInt64(1)...sampled(5, full: 40) {
             let (violations, lost) = try swarm(seed: seed, plant: false)
             #expect(violations.isEmpty, "seed \(seed): \(violations.first ?? "")")
             #expect(lost == 0, "seed \(seed)")

@@ -1,6 +1,7 @@
 import BSON
 import ShardCluster
 import SimKernel
+import TestSupport
 import Testing
 
 @testable import CloudPlatform
@@ -103,7 +104,7 @@ import Testing
 
     /// Push-pull gossip with one partner per round. At best each round triples the informed nodes. At worst it takes
     /// slightly more than the log2 n + ln n rounds of push-only gossip (Pittel, "On spreading a rumor", 1987).
-    @Test func discoveryTakesRoundsInProportionToTheLogarithm() throws {
+    @Test(.slow) func discoveryTakesRoundsInProportionToTheLogarithm() throws {
         var means: [Double] = []
         for count in [8, 16, 32, 62] {
             var sum = 0.0
@@ -175,7 +176,7 @@ import Testing
 
     /// After any faults, once all nodes are running again, each knows exactly the current members.
     @Test func viewsConverge() throws {
-        for seed in 1...60 as ClosedRange<UInt64> {
+        for seed in UInt64(1)...sampled(8, full: 60) {
             var world = try world(4, seed: seed)
             var chance = Generator(seed: seed)
             var names = (1...4).map { "n\($0)" }

@@ -49,7 +49,7 @@ import Testing
         #expect(percentiles.agrees(with: p99, slack: 0.01), "\(percentiles.mean) +- \(percentiles.standardError)")
     }
 
-    @Test(arguments: sampled([2], full: [1, 2, 10]))
+    @Test(.slow, arguments: [1, 2, 10])
     func erlangC(workers: Int) throws {
         var means = Replications()
         for seed in 1...12 {

@@ -2,6 +2,7 @@ import BSON
 import Foundation
 import QueryLanguage
 import SimKernel
+import TestSupport
 import Testing
 
 /// Compares calls, caches and message queues with theory and with SimPy.
@@ -65,7 +66,7 @@ import Testing
     }
 
     /// Che, Tung and Wang (2002): a key stays for a time in which as many distinct keys are requested as the cache holds.
-    @Test(arguments: [(100, 0.8), (500, 1.0), (50, 1.3)])
+    @Test(arguments: sampled([(100, 0.8)], full: [(100, 0.8), (500, 1.0), (50, 1.3)]))
     func anLRUCacheHasTheHitRateOfChesApproximation(size: Int, skew: Double) throws {
         let weights = (1...2_000).map { pow(Double($0), -skew) }
         var (low, high) = (0.0, 1e6)
@@ -88,7 +89,7 @@ import Testing
 
     /// The threshold is the length of a slowdown from which retries keep the service overloaded. Summing the share of
     /// runs that recover, for each length, gives its mean.
-    @Test func aRetryStormStartsAtTheSameThresholdAsInSimPy() throws {
+    @Test(.slow) func aRetryStormStartsAtTheSameThresholdAsInSimPy() throws {
         // The output of Tests/EndToEnd/conformance/retry_storm.py with SimPy 4.1.
         let simpySeconds = 5.9
         let (lengths, seeds) = (Int64(3)...9, 12)

@@ -1,4 +1,5 @@
 import SimKernel
+import TestSupport
 import Testing
 
 @testable import CloudPlatform
@@ -57,7 +58,7 @@ import Testing
     }
 
     /// M/G/1 (Pollaczek and Khinchine): the mean wait is rho (1 + c^2) / 2 / (1 - rho) service times.
-    @Test func lognormalWaitingTimeFollowsTheVariance() throws {
+    @Test(.slow) func lognormalWaitingTimeFollowsTheVariance() throws {
         var means = Replications()
         for seed in 1...12 {
             var world = try TrafficScene.world(servers: 1, seed: UInt64(seed)) {

@@ -2,6 +2,7 @@ import BSON
 import QueryLanguage
 import ShardCluster
 import SimKernel
+import TestSupport
 import Testing
 
 @testable import CloudPlatform
@@ -141,7 +142,7 @@ import Testing
         ("app", ["endpoints": ["/": 1, "/a": 2], "headers": ["x": "y"]]), ("app", ["endpoints": .null]),
     ]
 
-    @Test(arguments: 1...12) mutating func randomChangesLoseNoRequest(seed: Int) throws {
+    @Test(arguments: 1...sampled(2, full: 12)) mutating func randomChangesLoseNoRequest(seed: Int) throws {
         var generator = Generator(seed: UInt64(seed))
         var accepted: Int = 0
         try configure("web", ["time": "40ms", "startup": "200ms"])

@@ -1,6 +1,7 @@
 import BSON
 import QueryLanguage
 import SimKernel
+import TestSupport
 import Testing
 
 @testable import CloudPlatform
@@ -85,7 +86,7 @@ import Testing
     }
 
     /// No request is lost or counted twice when servers are added, drained, killed, slowed and restarted in any order.
-    @Test(arguments: 1...60) func nothingIsLost(seed: UInt64) throws {
+    @Test(arguments: UInt64(1)...sampled(12, full: 60)) func nothingIsLost(seed: UInt64) throws {
         var world = try TrafficScene.world(servers: 5, workers: 2, seed: seed) {
             $0.sessions = seed % 2 == 0 ? .memory : .none
             $0.queueLimit = 20
