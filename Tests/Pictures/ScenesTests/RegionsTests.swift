@@ -2,7 +2,6 @@ import BSON
 import CloudPlatform
 import LabSandbox
 import LabViews
-import Wording
 import Testing
 
 @testable import Scenes
@@ -115,69 +114,6 @@ import Testing
         #expect(scene.events(since: scene) == [])
         playground.expectUsable(scene)
         try expectGolden(scene, "regions-conflict")
-    }
-
-    @Test(arguments: [(5, true), (500, false)]) func aConflictIsDrawnInItsWindow(gapMs: Int, conflicts: Bool) throws {
-        var playground = try conflict()
-        try playground.run(
-            """
-            wait("1s"); regions.put("cart", "us-east1", "basket", ["tea"])
-            wait("\(gapMs)ms"); regions.put("cart", "us-west1", "basket", ["jam"]); wait("1s")
-            """)
-        let windowMs = try #require(try playground.run(#"regions.roundTrip("us-east1", "us-west1") / 2"#).double)
-        let scene = playground.scene(RegionsScene.self)
-        let texts = RenderedScene(scene).texts.map(\.text)
-        #expect(texts.contains("conflict window: \(Figure.span(ms: windowMs))") == conflicts)
-        #expect(texts.contains("written after 5 ms") == conflicts)
-        playground.expectUsable(scene)
-    }
-
-    private func siblings() throws -> Playground {
-        var playground = playground()
-        try playground.run(
-            """
-            regions.store({ name: "cart", \(Self.everywhere), policy: "versionVectors" })
-            const put = (region, value) =>
-              regions.put("cart", region, "basket", value, { context: regions.get("cart", region, "basket").context })
-            regions.put("cart", "us-east1", "basket", { tea: 3 }); wait("1s")
-            put("us-east1", { tea: 3, jam: 1 }); put("europe-west1", { tea: 4 }); wait("1s")
-            """)
-        return playground
-    }
-
-    @Test func siblingsHaveVersionVectors() throws {
-        let playground = try siblings()
-        let scene = playground.scene(RegionsScene.self)
-        #expect(
-            scene.tables[1].table.rows.map { $0[2] } == [
-                "us-east1 1, us-west1 0, europe-west1 0", "us-east1 2, us-west1 0, europe-west1 0",
-                "us-east1 1, us-west1 0, europe-west1 1",
-            ])
-        let texts = RenderedScene(scene).texts.map(\.text)
-        #expect(texts.compactMap { Int($0) }.starts(with: [1, 0, 0, 2, 0, 0, 1, 0, 1]))
-        #expect(texts.contains("conflict: 2 siblings"))
-        playground.expectUsable(scene)
-    }
-
-    @Test(arguments: [
-        ("{ tea: 4, jam: 1 }", "keeps every change"), ("{ tea: 3, jam: 1 }", "lacks tea 4"),
-        ("{ tea: 4 }", "lacks jam 1"), ("{ tea: 7, jam: 1 }", "made up tea 7"),
-        ("{ tea: 4, jam: NaN }", "made up jam NaN"),
-    ])
-    func aMergeIsComparedWithItsSiblings(merged: String, note: String) throws {
-        var playground = try siblings()
-        try playground.run(#"put("us-east1", \#(merged)); wait("1s")"#)
-        let scene = playground.scene(RegionsScene.self, parts: ["cart", "counts"])
-        #expect(RenderedScene(scene).texts.contains { $0.text == note })
-        #expect(scene.captionIsFailure == (note != "keeps every change"))
-        #expect(!playground.scene(RegionsScene.self).captionIsFailure)
-        playground.expectUsable(scene)
-    }
-
-    @Test func aPartitionAloneIsNoFailure() throws {
-        var playground = try siblings()
-        try playground.run(#"regions.partition("us-west1"); wait("1s")"#)
-        #expect(!playground.scene(RegionsScene.self).showsFailure)
     }
 
     @Test func aGlobalBalancerTakesOutAFailedRegion() throws {

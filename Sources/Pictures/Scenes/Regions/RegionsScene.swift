@@ -31,7 +31,7 @@ package struct RegionsScene: Scene {
     private var content: any RegionContent {
         switch snapshot.subject {
         case .replicaSet(let set): MembersByRegion(replicas: set, snapshot: snapshot, focus: focus, logs: logs)
-        case .stores(let stores): StoresByRegion(all: stores, snapshot: snapshot, focus: focus)
+        case .stores(let stores): StoresByRegion(all: stores, snapshot: snapshot, planned: focus.names.first)
         case .balancing(let balancing): BalancersByRegion(balancing: balancing, snapshot: snapshot, focus: focus)
         }
     }
@@ -45,17 +45,13 @@ package struct RegionsScene: Scene {
     }
 
     package var caption: String { snapshot.regions.isEmpty ? "Nothing spans regions yet." : content.caption }
-    package var captionIsFailure: Bool {
-        logs?.failure != nil || (content as? StoresByRegion)?.merge?.isFailure == true
-    }
+    package var captionIsFailure: Bool { logs?.failure != nil }
     package var headlines: [Headline] { snapshot.regions.isEmpty ? [] : content.headlines }
     package var level: Level? { content.level }
 
     /// `age` and `writes` choose what the headline and the time chart measure.
     package var extraParts: [String] {
-        guard case .balancing(let balancing) = snapshot.subject else {
-            return ["age", "writes", LogEnds.part, MergedCounts.part]
-        }
+        guard case .balancing(let balancing) = snapshot.subject else { return ["age", "writes", LogEnds.part] }
         return balancing.members.map(\.name)
     }
 

@@ -41,8 +41,7 @@ extension StoresByRegion {
     private func drawLeader(_ leader: RegionalStore.Leader, of store: RegionalStore, in card: Rect, on canvas: Canvas) {
         let label = "\(store.name) in \(snapshot.regions[leader.region]): \(store.text(of: leader).prefix(80))"
         canvas.part(store.name, label: label, commands: commands(store, region: leader.region)) {
-            let status = status(of: leader, in: store, on: canvas)
-            canvas.rect(card, status?.ink == .failure ? .tinted : .outline, status?.ink ?? .rule, radius: 9, key: "box")
+            canvas.rect(card, .outline, .rule, radius: 9, key: "box")
             let inner = card.inset(canvas.pick(9, narrow: 4), 0)
             guard card.height > 90 else {
                 let y: Double = card.height > 45 ? card.y + canvas.pick(16, narrow: 14) : card.centre.y
@@ -67,23 +66,9 @@ extension StoresByRegion {
         }
     }
 
-    /// What a conflict has left in a region of a store that keeps siblings.
-    private func status(
-        of leader: RegionalStore.Leader, in store: RegionalStore, on canvas: Canvas
-    ) -> (text: String, ink: Ink)? {
-        guard store.policy == .versionVectors, store.name == current?.name else { return nil }
-        guard leader.values.count > 1 else { return merge.map { ($0.text, $0.isFailure ? .failure : .good) } }
-        let text = canvas.pick("conflict: ", narrow: "") + "\(leader.values.count) siblings"
-        return (text, canvas.misses("siblings") ? .failure : .warning)
-    }
-
     private func drawPolicy(
         of store: RegionalStore, _ leader: RegionalStore.Leader, at point: Point, _ width: Double, on canvas: Canvas
     ) {
-        if let status = status(of: leader, in: store, on: canvas) {
-            canvas.text(status.text, at: point, .bold, status.ink, anchor: .middle, maxWidth: width)
-            return
-        }
         let ink: Ink = leader.clockText == nil ? .dim : .warning
         var text: String = leader.clockText ?? store.policyText
         if canvas.isNarrow, TextStyle.small.width(of: text) > width {
@@ -104,7 +89,7 @@ extension StoresByRegion {
             let isRest = index == 2 && leader.values.count > 3
             let ink: Ink = isRest ? .dim : writer(of: value, in: store)
             canvas.rect(row, .wash, ink, radius: 6, key: "sibling-\(index)")
-            let text = isRest ? "\(leader.values.count - 2) more" : value.storedText
+            let text = isRest ? "\(leader.values.count - 2) more" : ValueText.of(value)
             canvas.text(text, at: row.centre, .bold, ink, anchor: .middle, maxWidth: row.width - 8)
         }
     }
@@ -120,9 +105,7 @@ extension StoresByRegion {
     }
 
     private func drawWrites(of region: Int, in area: Rect, on canvas: Canvas) {
-        let window = current.flatMap { ConflictWindow(in: $0, links: snapshot.links) }
-        let count = Self.maxWritesPerRegion - (window?.region == region ? 1 : 0)
-        let updates = (current?.updates ?? []).filter { $0.region == region }.suffix(count)
+        let updates = (current?.updates ?? []).filter { $0.region == region }.suffix(Self.maxWritesPerRegion)
         guard !updates.isEmpty else {
             let box = area.inset(0, 2)
             canvas.rect(box, .dashed, .rule, radius: 9)
@@ -130,57 +113,27 @@ extension StoresByRegion {
             return
         }
         if !canvas.isNarrow {
-            let heading = current?.policy == .versionVectors ? "writes, version vectors" : "written here"
-            canvas.text(heading, at: area.top.moved(0, 8), .small, anchor: .middle, maxWidth: area.width)
+            canvas.text("written here", at: area.top.moved(0, 8), .small, anchor: .middle, maxWidth: area.width)
         }
-        let height: Double = canvas.pick(39, narrow: 34.5)
-        let boxes = (0..<Self.maxWritesPerRegion).map {
-            Rect(area.x, area.y + canvas.pick(20, narrow: 0) + Double($0) * (height + 3), area.width, height)
+        for (row, update) in updates.enumerated() {
+            let height: Double = canvas.pick(39, narrow: 34.5)
+            let box = Rect(area.x, area.y + canvas.pick(20, narrow: 0) + Double(row) * (height + 3), area.width, height)
+            let line: Double = box.centre.y - 7.5
+            let ink: Ink = update.isLost ? .failure : update.fate == .overwritten ? .dim : .owner(region)
+            canvas.group("write-\(update.number)") {
+                canvas.rect(
+                    box, update.isLost ? .tinted : .outline, update.isLost ? .failure : .rule, radius: 8, key: "box")
+                let inner = box.inset(canvas.pick(9, narrow: 5), 0)
+                let fate = canvas.text(
+                    update.fate == .visible ? "" : update.fateText, at: Point(inner.maxX, line), .small, ink,
+                    anchor: .end, maxWidth: 60)
+                let value = canvas.text(
+                    update.text, at: Point(inner.x, line), .bold, ink, maxWidth: inner.width - fate.width - 6)
+                if update.isLost { canvas.stroke(.line(value.left.moved(-2, 1), value.right.moved(0, 1)), .failure) }
+                let time: String = canvas.pick(timeText(of: update), narrow: timeText(of: update, stamp: "stamp"))
+                canvas.text(time, at: Point(inner.x, line + 16), .small, maxWidth: inner.width)
+            }
         }
-        for (update, box) in zip(updates, boxes) {
-            canvas.group("write-\(update.number)") { draw(update, in: box, on: canvas) }
-        }
-        if window?.region == region { window?.draw(in: boxes[count], on: canvas) }
-    }
-
-    private func draw(_ update: RegionalStore.Update, in box: Rect, on canvas: Canvas) {
-        var isLost = update.isLost
-        var fate = update.fate == .visible ? "" : update.fateText
-        var ink: Ink = update.fate == .overwritten ? .dim : .owner(update.region)
-        if case .lost(let count, write: update.number)? = merge {
-            isLost = true
-            fate = canvas.pick("\(count) lost", narrow: "lost")
-        }
-        if isLost { ink = .failure }
-        canvas.rect(box, isLost ? .tinted : .outline, isLost ? .failure : .rule, radius: 8, key: "box")
-        let inner = box.inset(canvas.pick(9, narrow: 5), 0)
-        let (upper, lower) = (Point(inner.x, box.centre.y - 7.5), Point(inner.x, box.centre.y + 8.5))
-        guard update.vector.isEmpty else {
-            canvas.text(update.text, at: upper, .bold, ink, maxWidth: inner.width)
-            let left = drawVector(update.vector, from: lower, on: canvas)
-            canvas.text(fate, at: Point(inner.maxX, lower.y), .small, ink, anchor: .end, maxWidth: inner.maxX - left)
-            return
-        }
-        let label = canvas.text(fate, at: Point(inner.maxX, upper.y), .small, ink, anchor: .end, maxWidth: 60)
-        let value = canvas.text(update.text, at: upper, .bold, ink, maxWidth: inner.width - label.width - 6)
-        if isLost { canvas.stroke(.line(value.left.moved(-2, 1), value.right.moved(0, 1)), .failure) }
-        let time: String = canvas.pick(timeText(of: update), narrow: timeText(of: update, stamp: "stamp"))
-        canvas.text(time, at: lower, .small, maxWidth: inner.width)
-    }
-
-    /// One cell for each region, in its colour. Returns the x at which they end.
-    private func drawVector(_ vector: [Int: Int], from start: Point, on canvas: Canvas) -> Double {
-        let width: Double = canvas.pick(20, narrow: 13)
-        var x = start.x
-        for (region, count) in vector.sorted(by: { $0.key < $1.key }).prefix(4) {
-            let cell = Rect(x, start.y - 7, width, 14)
-            let ink = Ink.owner(region)
-            canvas.rect(cell, count > 0 ? .solid : .tinted, ink, radius: 3)
-            canvas.text(
-                String(count), at: cell.centre, .small, count > 0 ? ink.label : ink, anchor: .middle, maxWidth: width)
-            x += width + 2
-        }
-        return x
     }
 
     private func commands(_ store: RegionalStore, region: Int) -> [SceneCommand] {

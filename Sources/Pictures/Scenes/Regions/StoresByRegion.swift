@@ -7,15 +7,12 @@ import Wording
 struct StoresByRegion: RegionContent {
     let all: [RegionalStore]
     let snapshot: RegionsSnapshot
-    let focus: Focus
+    /// The name of the store that the step is going to create.
+    let planned: String?
 
     static let maxStores = 3
 
     let hasArcs = true
-
-    /// The name of the store that the step is going to create.
-    var planned: String? { focus.names.first }
-    var merge: MergedCounts? { focus.names.contains(MergedCounts.part) ? current.flatMap(MergedCounts.init) : nil }
 
     /// The store that was written last.
     var current: RegionalStore? {
@@ -41,7 +38,6 @@ struct StoresByRegion: RegionContent {
     var caption: String {
         guard let current else { return "Each region will accept writes and send them to the others." }
         guard let key = current.key else { return "Nothing has been written to \(current.name) yet." }
-        if let merge { return "The merge of \(key) \(merge.text)." }
         guard current.leadersAgree else {
             let reason = isCut ? "a link is cut" : "a write has not reached them all"
             return "The regions disagree about \(key), because \(reason)."
@@ -60,15 +56,13 @@ struct StoresByRegion: RegionContent {
             String(lost.count), "Acknowledged writes lost", isFailure: !lost.isEmpty,
             measure: "lost")
         guard let current, let key = current.key else { return [losses] }
-        if siblings > 1, current.leadersAgree {
-            return [losses, Headline(String(siblings), "Siblings of \(key)", measure: "siblings")]
-        }
+        if siblings > 1, current.leadersAgree { return [losses, Headline(String(siblings), "Siblings of \(key)")] }
         let texts: [String] = current.leaders.map(current.text)
         let agreeing: Int = texts.map { text in texts.count { $0 == text } }.max() ?? 0
         return [losses, Headline("\(agreeing) of \(current.leaders.count)", "Regions that agree")]
     }
 
-    var level: Level? { Level("Versions of the key (1: all regions agree)", Double(versions)) }
+    var level: Level? { Level("Versions of the key (1: all regions agree)", Double(versions), isFailing: isCut) }
 
     var tables: [SceneTable] {
         let values: [[String]] = all.flatMap { store in
@@ -77,14 +71,11 @@ struct StoresByRegion: RegionContent {
             }
         }
         let writes: [[String]] = (current?.updates ?? []).map { update in
-            let seen = update.vector.sorted { $0.key < $1.key }.map { "\(snapshot.regions[$0.key]) \($0.value)" }
-            let order = seen.isEmpty ? timeText(of: update) : seen.joined(separator: ", ")
-            return [update.text, snapshot.regions[update.region], order, update.fateText]
+            [update.text, snapshot.regions[update.region], timeText(of: update), update.fateText]
         }
-        let order = current?.policy == .versionVectors ? "Version vector" : "Time"
         return [
             SceneTable("Values", columns: ["Store", "Region", "Key", "Value", "Clock"], rows: values),
-            SceneTable("Latest writes", columns: ["Write", "Region", order, "Outcome"], rows: writes),
+            SceneTable("Latest writes", columns: ["Write", "Region", "Time", "Outcome"], rows: writes),
         ]
     }
 
@@ -144,7 +135,7 @@ struct StoresByRegion: RegionContent {
 extension RegionalStore {
     func text(of leader: Leader) -> String {
         guard !leader.values.isEmpty else { return "\u{2013}" }
-        let texts: [String] = leader.values.prefix(8).map(\.storedText)
+        let texts: [String] = leader.values.prefix(8).map(ValueText.of)
         return policy == .set ? Set(texts).sorted().joined(separator: ", ") : texts.joined(separator: " | ")
     }
 
@@ -156,14 +147,6 @@ extension RegionalStore {
         case .versionVectors: "version vectors"
         case .counter, .set: policy.rawValue
         }
-    }
-}
-
-extension BSONValue {
-    /// A document is written as "milk 1, jam 2", since its JSON would not fit a region's box.
-    var storedText: String {
-        guard let document, !document.isEmpty else { return ValueText.of(self) }
-        return document.map { "\($0.key) \(ValueText.of($0.value))" }.joined(separator: ", ")
     }
 }
 
@@ -181,7 +164,7 @@ extension RegionalStore.Update {
     var fateText: String { isLost ? "lost" : fate == .overwritten ? "replaced" : "kept" }
 
     var text: String {
-        let shown = value.storedText
+        let shown = ValueText.of(value)
         switch kind {
         case .put: return shown
         case .increment: return shown.hasPrefix("-") ? shown : "+" + shown

@@ -33,8 +33,6 @@ package struct RegionalStore: Sendable, Equatable {
         package let seconds: Double
         /// The time by the leader's clock, if the store orders writes by it.
         package let stampSeconds: Double?
-        /// In a store that keeps siblings: how many writes to the key it has seen from each region, including itself.
-        package let vector: [Int: Int]
         package let fate: Fate
         /// The regions that it is on its way to, with the share of the distance that it has covered.
         package let underWay: [Int: Double]
@@ -89,15 +87,11 @@ extension Platform {
                 let share = Double(now - write.time) / Double(max(regions.network.oneWay(home, site.region), 1))
                 if share < 1, regions.network.connects(home, site.region) { underWay[place] = share }
             }
-            var vector: [Int: Int] = [:]
-            for (site, count) in (write.context?.counts ?? []).enumerated() {
-                vector[places[site]] = Int(count) + (site == write.site ? 1 : 0)
-            }
             return RegionalStore.Update(
                 number: number, region: places[write.site],
                 kind: RegionalStore.Update.Kind(rawValue: write.kind.rawValue) ?? .put, value: write.value,
-                seconds: write.time.inSeconds, stampSeconds: write.stamp?.clock.time.inSeconds, vector: vector,
-                fate: fate, underWay: underWay)
+                seconds: write.time.inSeconds, stampSeconds: write.stamp?.clock.time.inSeconds, fate: fate,
+                underWay: underWay)
         }
     }
 }

@@ -19,7 +19,7 @@ extension MultiLeaderStore {
         case .versionVectors:
             let context = context ?? VersionVector(sites: sites.count)
             try check(context, key: key)
-            let write = record(.put, value, key: key, at: site, now: now, context: context)
+            let write = record(.put, value, key: key, at: site, now: now)
             var set = dotted(before)
             set.put(write, at: site, replacing: context)
             hold(.dotted(set), key: key, at: site, after: write)
@@ -82,12 +82,10 @@ extension MultiLeaderStore {
     }
 
     private mutating func record(
-        _ kind: WriteRecord.Kind, _ value: BSONValue, key: Int, at site: Int, now: Micros, seen: Int? = nil,
-        context: VersionVector? = nil
+        _ kind: WriteRecord.Kind, _ value: BSONValue, key: Int, at site: Int, now: Micros, seen: Int? = nil
     ) -> Int {
         sites[site].writes += 1
-        return record(
-            WriteRecord(kind: kind, key: key, site: site, time: now, value: value, seen: seen, context: context))
+        return record(WriteRecord(kind: kind, key: key, site: site, time: now, value: value, seen: seen))
     }
 
     private func dotted(_ state: KeyState?) -> DottedSet {

@@ -20,8 +20,6 @@ struct WriteRecord: Sendable {
     let value: BSONValue
     /// The write that the site held when this one arrived, and which this one therefore knowingly replaces.
     let seen: Int?
-    /// The versions that its writer had read, in a store that keeps siblings.
-    let context: VersionVector?
     /// Its version, for policies that use version vectors.
     var dot: Dot?
     /// Its stamp, in a last-writer-wins store.
