@@ -61,6 +61,19 @@ struct RequestsSceneTests {
         """
 
     @Test(arguments: [
+        (["users-4-on-app", "reports-4-on-app"], ["users", "reports"]),
+        (["users-1", "users-2"], ["users-1", "users-2"]),
+    ])
+    func aTitleHasOnlyWhatTellsTheRowsApart(loads: [String], titles: Set<String>) throws {
+        let runs = loads.map {
+            "pools.run({ name: '\($0)', pool: 'app', clients: 2, slow: { share: 1, takes: '1s' } })"
+        }
+        let pool = "pools.create('app', { replicaSet: 'shard-01' })"
+        let scene = try scene(after: ([pool] + runs + ["wait('3s')"]).joined(separator: "\n"))
+        #expect(Set(scene.rows.map(\.title)) == titles)
+    }
+
+    @Test(arguments: [
         (fullQueue, ["the user gives up after 3 s", "no answer in time", "working, but the caller has given up"]),
         (coldCache, ["web gives up after 500 ms", "prices failed", "too late to cache", "cache hit"]),
         (

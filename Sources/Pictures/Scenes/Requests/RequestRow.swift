@@ -8,8 +8,7 @@ struct RequestRow {
     let now: Micros
     /// The timeouts that the learner has set.
     let ownSettings: Set<TracedLimit.Setting>
-    /// False if all rows have the same source, and differ in their operation.
-    let namesSource: Bool
+    let title: String
     /// The limit of a goal for the latency that is missed.
     var maxSeconds: Double = .infinity
 
@@ -20,11 +19,6 @@ struct RequestRow {
 
     var attempts: [TracedAttempt] { request.attempts }
     private var isRetried: Bool { request.latest > 0 }
-
-    var title: String {
-        if request.isMessage { return "message" }
-        return [namesSource ? request.source : "", request.operation].filter { !$0.isEmpty }.joined(separator: " ")
-    }
 
     /// The time that its lines need.
     var extent: Micros {

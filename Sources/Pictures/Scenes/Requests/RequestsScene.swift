@@ -38,21 +38,36 @@ package struct RequestsScene: Scene {
     }
 
     var rows: [RequestRow] {
-        let hasOneSource = sample.requests.allSatisfy { $0.source == sample.requests[0].source }
         var requests = sample.requests
         // A failure that took time shows more than one that was refused at once.
         if let slow = requests.firstIndex(where: { $0.outcome != .ok && $0.latency(at: sample.now) > 0 }) {
             requests.swapAt(0, slow)
         }
         var rows: [RequestRow] = requests.map {
-            RequestRow(
-                request: $0, now: sample.now, ownSettings: ownSettings,
-                namesSource: !hasOneSource || $0.operation.isEmpty)
+            RequestRow(request: $0, now: sample.now, ownSettings: ownSettings, title: title(of: $0))
         }
         if requests.first?.outcome == .ok, let incomplete = rows.firstIndex(where: { $0.failedTarget != nil }) {
             rows.swapAt(0, incomplete)
         }
         return rows
+    }
+
+    /// Names the source, the operation or both: whichever tells the rows apart.
+    private func title(of request: TracedRequest) -> String {
+        if request.isMessage { return "message" }
+        let sources = Set(sample.requests.map(\.source))
+        let stem = Self.stem(of: request.source)
+        let source = sources.count { Self.stem(of: $0) == stem } == 1 ? stem : request.source
+        if request.operation.isEmpty { return source }
+        if sources.count == 1 || source == request.operation { return request.operation }
+        let hasOneOperation = sample.requests.allSatisfy { $0.operation == request.operation }
+        return hasOneOperation ? source : "\(source) \(request.operation)"
+    }
+
+    /// "users" for "users-4" and "users-4-on-app". A load that is repeated needs a number, which means nothing here.
+    private static func stem(of source: String) -> String {
+        let words = source.split(separator: "-", omittingEmptySubsequences: false)
+        return (words.prefix(1) + words.dropFirst().prefix { Int($0) == nil }).joined(separator: "-")
     }
 
     package func draw(on canvas: Canvas, target: Self?) {
