@@ -184,6 +184,12 @@ import Testing
             name: "at", label: "Order", unit: "min", range: 5...45, value: 20, text: "20", secondsPerUnit: 60)
         options.handles = [SceneHandle(.moment, slider)]
         #expect(RenderedScene(scene, options: options).texts.contains { $0.text == "Order: 20 min" })
+        let earlier = SceneHandle.Slider(
+            name: "other", label: "Other", unit: "min", range: 5...45, value: 5, text: "5", secondsPerUnit: 60)
+        options.handles.append(SceneHandle(.moment, earlier))
+        let names = RenderedScene(scene, options: options).texts.filter { $0.text.hasPrefix("shard-") }
+        let fromTop = names.sorted { $0.box.y < $1.box.y }.map(\.text)
+        #expect(fromTop.last == "shard-03", "The first new shard starts under the earlier handle.")
         let marks = SandboxCharts(playground.sandbox).addedShards
         let chart = RenderedScene(playground.scene(ChartScene.self, parts: ["T"]).marking(marks)).texts.map(\.text)
         #expect(Set(chart).isSuperset(of: ["30 min", "shard-03 added"]))

@@ -10,6 +10,9 @@ struct LoadTestDrawing {
     private let grid: ChartGrid
     private let minutes: Int
 
+    /// The shards that a test starts with. Their lanes have no handles.
+    private static let initialShards: Int = 2
+
     init(run: LoadTestSnapshot, canvas: Canvas) {
         self.run = run
         self.canvas = canvas
@@ -48,20 +51,27 @@ struct LoadTestDrawing {
             maxWidth: plot.width)
         canvas.textIfFree("Data (no indexes)", at: Point(plot.maxX + 14, plot.maxY + 35), .bold)
         let lanes = Rect(plot.x, plot.maxY + 46, plot.width, 112).rows(min(max(run.shards.count, 4), 6), gap: 3)
-        for (index, (shard, lane)) in zip(run.shards, lanes).enumerated() {
+        for (index, (shard, lane)) in zip(run.shards, inShardOrder(lanes)).enumerated() {
             canvas.named(["shards", shard.name]) { canvas.group(shard.name) { draw(shard, in: lane, .owner(index)) } }
         }
         drawHandles(in: lanes)
     }
 
-    /// A moment counts from the start of the test. The first two lanes belong to the shards that it starts with.
+    /// A handle keeps its lane, so the shard that is ordered first gets the lane of the earliest handle.
+    private func inShardOrder(_ lanes: [Rect]) -> [Rect] {
+        let (first, added) = (lanes.prefix(Self.initialShards), lanes.dropFirst(Self.initialShards))
+        let byTime = zip(canvas.handles, added).sorted { $0.0.slider.seconds < $1.0.slider.seconds }.map(\.1)
+        return Array(first) + byTime + added.dropFirst(byTime.count)
+    }
+
+    /// A moment counts from the start of the test.
     private func drawHandles(in lanes: [Rect]) {
         let began = run.began.inSeconds
         let axis = TimeAxis(
             area: Rect(plot.x, plot.y, plot.width, (lanes.last?.maxY ?? plot.maxY) - plot.y),
             window: began...began + Double(60 * minutes), stepStart: began)
         let handles = canvas.handles.enumerated().map { index, handle in
-            var placed = axis.moment(handle, y: lanes[min(2 + index, lanes.count - 1)].centre.y)
+            var placed = axis.moment(handle, y: lanes[min(Self.initialShards + index, lanes.count - 1)].centre.y)
             placed.side = .left
             return placed
         }
