@@ -22,7 +22,9 @@ enum SceneChoice {
     private static func suggestedScene(for session: Session, in sandbox: Sandbox) -> any Scene.Type {
         let available = SceneRegistry.available(in: sandbox)
         let code = session.step.code
-        if let scene = bestMatch(code, among: available) ?? bestMatch(code, among: SceneRegistry.all) { return scene }
+        // A scene that is still empty is worth waiting for, unless there are hosts to draw meanwhile.
+        let upcoming = sandbox.cluster.servers.isInUse ? [] : SceneRegistry.all
+        if let scene = bestMatch(code, among: available) ?? bestMatch(code, among: upcoming) { return scene }
         // If the step's code matches no scene, as in the free sandbox, use the learner's recent inputs.
         for line in session.journal.lines.suffix(maxRecentInputs).reversed() {
             guard case .command(let text) = line.input else { continue }

@@ -68,6 +68,11 @@ extension Session {
         #expect(stage.scene.caption.contains("drivers"))
     }
 
+    @Test func hostsAreDrawnWhileTheSceneThatFitsTheCodeIsEmpty() throws {
+        let session = try session(sandbox: "{ hosts: [a-1, a-2] }", shell("rs.status()"))
+        #expect(session.stage.scene.kind == "shards")
+    }
+
     @Test func aStepWithoutCodeFollowsWhatIsTyped() throws {
         var session = try session("Try anything.")
         _ = session.handle(.command(#"nodes.add("n1")"#))
