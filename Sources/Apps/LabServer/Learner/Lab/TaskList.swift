@@ -3,6 +3,7 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabMarkup
+import LabScenes
 import LabViews
 import Wording
 
@@ -112,8 +113,20 @@ struct TaskList {
         if session.hasGivenUp(step: session.stepNumber) { return #"<p class="tag warn">Given up</p>"# }
         if isPaused { return #"<p class="tag warn">Scenario changed</p>"# }
         if breaksConstraint { return #"<p class="tag bad">Constraint broken</p>"# }
-        if page.live.isReadyToCheck { return #"<p class="tag on">Ready to check</p>"# }
+        if page.live.isReadyToCheck {
+            guard let unusedForm else { return #"<p class="tag on">Ready to check</p>"# }
+            return "<p class=\"tag warn\">Skipped: \(page.replaced(unusedForm.block.button))</p>"
+        }
         return page.live.exchanges.last?.isCheck == true ? #"<p class="tag warn">Not passed yet</p>"# : nil
+    }
+
+    /// Without tasks, nothing else shows that the learner has answered the questions, but not acted.
+    private var unusedForm: FormPlan? {
+        guard verdicts.isEmpty else { return nil }
+        let forms: [FormPlan] = page.preparedStep.cards.compactMap { card in
+            if case .form(let form) = card.action { form } else { nil }
+        }
+        return forms.contains { $0.lastUse(in: session) != nil } ? nil : forms.first
     }
 
     private func task(_ verdict: Verdict, advice: String?) -> Markup {
