@@ -7,7 +7,7 @@ export const isResult = (card) => card.dataset.kind === 'result'
 // A card that is done stays open for its reply, for more tries or for an optional goal, until the learner continues.
 export const isHeld = (card) => isDone(card) && 'reply' in card.dataset
 // A new reply opens the card again.
-const name = (card) => isHeld(card) ? `${card.id} ${card.dataset.reply}` : card.id
+const name = (card) => 'reply' in card.dataset ? `${card.id} ${card.dataset.reply}` : card.id
 
 export class CardOrder {
   #key

@@ -17,6 +17,7 @@ const byId = (id) => document.getElementById(id)
 const cards = () => [...document.querySelectorAll('#text[data-cards] .step-card')]
 const isDemo = document.body.matches('.demo')
 const progress = () => byId('text').querySelectorAll('[data-done], .line.ran, #debrief').length
+const breaksConstraint = () => byId('constraints')?.matches('.broken')
 const awaitsContinue = (card) => ['read', 'result'].includes(card.dataset.kind) || isHeld(card)
 const lastReply = (card) => [...card.querySelectorAll('.line-reply')].at(-1)
 const isInCards = (element) => element.closest?.('#cards, #next-card') != null
@@ -102,7 +103,7 @@ function showCard(card, view) {
   card.dataset.view = view
   const actions = card.lastElementChild
   const hasContinue = view === 'current' && awaitsContinue(card) && !showsAll && !isDemo
-  const onward = 'failed' in card.dataset || byId('constraints')?.matches('.broken') ? ['continue', 'Continue anyway'] : ['continue', 'Continue', 'main']
+  const onward = 'failed' in card.dataset || breaksConstraint() ? ['continue', 'Continue anyway'] : ['continue', 'Continue', 'main']
   setButtons(actions, [
     ...hasContinue && (isResult(card) ? !step.order.hasLeft(card) : !viewing.isUnfinished) ? [onward] : [],
     ...'playable' in card.dataset ? [['watch', 'Watch again']] : [],
@@ -151,8 +152,10 @@ export function update() {
   if (text !== step.text) beginStep(text)
   const all = cards()
   const hadFocus = isInCards(document.activeElement)
+  // A broken constraint holds the card that broke it, and reopens no earlier one.
+  const candidates = breaksConstraint() && !isDemo ? all.slice(Math.max(all.indexOf(step.open), 0)) : all
   // The card that says what to watch stays until the playback has ended. A step may also begin with a playback.
-  if (!viewing.isUnfinished || step.open === undefined) step.open = 'ended' in text.dataset ? null : step.order.firstOpen(all)
+  if (!viewing.isUnfinished || step.open === undefined) step.open = 'ended' in text.dataset ? null : step.order.firstOpen(candidates)
   const isAhead = (card) => viewing.isUnfinished && 'playable' in card.dataset && !viewing.decided.includes(card.dataset.question)
   const earlier = step.current
   // The reply of an experiment is read before the result that explains it.
