@@ -340,106 +340,110 @@ static const unsigned char file_83[] = {
 };
 
 static const unsigned char file_84[] = {
-#embed "styles/help.css"
+#embed "styles/help-panel.css"
 };
 
 static const unsigned char file_85[] = {
-#embed "styles/images.css"
+#embed "styles/help.css"
 };
 
 static const unsigned char file_86[] = {
-#embed "styles/keys.css"
+#embed "styles/images.css"
 };
 
 static const unsigned char file_87[] = {
-#embed "styles/lab-picker.css"
+#embed "styles/keys.css"
 };
 
 static const unsigned char file_88[] = {
-#embed "styles/layout.css"
+#embed "styles/lab-picker.css"
 };
 
 static const unsigned char file_89[] = {
-#embed "styles/live-sandbox.css"
+#embed "styles/layout.css"
 };
 
 static const unsigned char file_90[] = {
-#embed "styles/managing.css"
+#embed "styles/live-sandbox.css"
 };
 
 static const unsigned char file_91[] = {
-#embed "styles/manual.css"
+#embed "styles/managing.css"
 };
 
 static const unsigned char file_92[] = {
-#embed "styles/packs.css"
+#embed "styles/manual.css"
 };
 
 static const unsigned char file_93[] = {
-#embed "styles/phone.css"
+#embed "styles/packs.css"
 };
 
 static const unsigned char file_94[] = {
-#embed "styles/pipeline.css"
+#embed "styles/phone.css"
 };
 
 static const unsigned char file_95[] = {
-#embed "styles/preview.css"
+#embed "styles/pipeline.css"
 };
 
 static const unsigned char file_96[] = {
-#embed "styles/prose.css"
+#embed "styles/preview.css"
 };
 
 static const unsigned char file_97[] = {
-#embed "styles/questions.css"
+#embed "styles/prose.css"
 };
 
 static const unsigned char file_98[] = {
-#embed "styles/recording.css"
+#embed "styles/questions.css"
 };
 
 static const unsigned char file_99[] = {
-#embed "styles/results.css"
+#embed "styles/recording.css"
 };
 
 static const unsigned char file_100[] = {
-#embed "styles/review.css"
+#embed "styles/results.css"
 };
 
 static const unsigned char file_101[] = {
-#embed "styles/sandbox.css"
+#embed "styles/review.css"
 };
 
 static const unsigned char file_102[] = {
-#embed "styles/shell.css"
+#embed "styles/sandbox.css"
 };
 
 static const unsigned char file_103[] = {
-#embed "styles/stage.css"
+#embed "styles/shell.css"
 };
 
 static const unsigned char file_104[] = {
-#embed "styles/step.css"
+#embed "styles/stage.css"
 };
 
 static const unsigned char file_105[] = {
-#embed "styles/summary.css"
+#embed "styles/step.css"
 };
 
 static const unsigned char file_106[] = {
-#embed "styles/tasks.css"
+#embed "styles/summary.css"
 };
 
 static const unsigned char file_107[] = {
-#embed "styles/tiles.css"
+#embed "styles/tasks.css"
 };
 
 static const unsigned char file_108[] = {
-#embed "styles/tries.css"
+#embed "styles/tiles.css"
 };
 
 static const unsigned char file_109[] = {
+#embed "styles/tries.css"
+};
+
+static const unsigned char file_110[] = {
 #embed "styles/written.css"
 };
 
@@ -528,32 +532,33 @@ static const struct page_file files[] = {
     {"styles/handout-print.css", file_81, sizeof file_81},
     {"styles/handout.css", file_82, sizeof file_82},
     {"styles/header.css", file_83, sizeof file_83},
-    {"styles/help.css", file_84, sizeof file_84},
-    {"styles/images.css", file_85, sizeof file_85},
-    {"styles/keys.css", file_86, sizeof file_86},
-    {"styles/lab-picker.css", file_87, sizeof file_87},
-    {"styles/layout.css", file_88, sizeof file_88},
-    {"styles/live-sandbox.css", file_89, sizeof file_89},
-    {"styles/managing.css", file_90, sizeof file_90},
-    {"styles/manual.css", file_91, sizeof file_91},
-    {"styles/packs.css", file_92, sizeof file_92},
-    {"styles/phone.css", file_93, sizeof file_93},
-    {"styles/pipeline.css", file_94, sizeof file_94},
-    {"styles/preview.css", file_95, sizeof file_95},
-    {"styles/prose.css", file_96, sizeof file_96},
-    {"styles/questions.css", file_97, sizeof file_97},
-    {"styles/recording.css", file_98, sizeof file_98},
-    {"styles/results.css", file_99, sizeof file_99},
-    {"styles/review.css", file_100, sizeof file_100},
-    {"styles/sandbox.css", file_101, sizeof file_101},
-    {"styles/shell.css", file_102, sizeof file_102},
-    {"styles/stage.css", file_103, sizeof file_103},
-    {"styles/step.css", file_104, sizeof file_104},
-    {"styles/summary.css", file_105, sizeof file_105},
-    {"styles/tasks.css", file_106, sizeof file_106},
-    {"styles/tiles.css", file_107, sizeof file_107},
-    {"styles/tries.css", file_108, sizeof file_108},
-    {"styles/written.css", file_109, sizeof file_109},
+    {"styles/help-panel.css", file_84, sizeof file_84},
+    {"styles/help.css", file_85, sizeof file_85},
+    {"styles/images.css", file_86, sizeof file_86},
+    {"styles/keys.css", file_87, sizeof file_87},
+    {"styles/lab-picker.css", file_88, sizeof file_88},
+    {"styles/layout.css", file_89, sizeof file_89},
+    {"styles/live-sandbox.css", file_90, sizeof file_90},
+    {"styles/managing.css", file_91, sizeof file_91},
+    {"styles/manual.css", file_92, sizeof file_92},
+    {"styles/packs.css", file_93, sizeof file_93},
+    {"styles/phone.css", file_94, sizeof file_94},
+    {"styles/pipeline.css", file_95, sizeof file_95},
+    {"styles/preview.css", file_96, sizeof file_96},
+    {"styles/prose.css", file_97, sizeof file_97},
+    {"styles/questions.css", file_98, sizeof file_98},
+    {"styles/recording.css", file_99, sizeof file_99},
+    {"styles/results.css", file_100, sizeof file_100},
+    {"styles/review.css", file_101, sizeof file_101},
+    {"styles/sandbox.css", file_102, sizeof file_102},
+    {"styles/shell.css", file_103, sizeof file_103},
+    {"styles/stage.css", file_104, sizeof file_104},
+    {"styles/step.css", file_105, sizeof file_105},
+    {"styles/summary.css", file_106, sizeof file_106},
+    {"styles/tasks.css", file_107, sizeof file_107},
+    {"styles/tiles.css", file_108, sizeof file_108},
+    {"styles/tries.css", file_109, sizeof file_109},
+    {"styles/written.css", file_110, sizeof file_110},
 };
 
 size_t page_file_count(void) { return sizeof files / sizeof files[0]; }

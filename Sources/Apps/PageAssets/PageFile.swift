@@ -13,17 +13,21 @@ package struct PageFile: Sendable {
     private static let styleSheets: [String: [String]] = [
         "site.css": [
             "base", "header", "layout", "prose", "images", "step", "cards", "tasks", "constraints", "tries", "written",
-            "shell", "charts", "stage", "exercises", "sandbox", "help", "phone", "board", "banner", "tiles", "growing",
-            "editor", "results", "pipeline",
+            "shell", "charts", "stage", "exercises", "help", "phone", "board", "tiles", "growing", "editor",
+            "results", "pipeline",
         ],
         "around-labs.css": ["catalogue", "account", "grade"],
-        "class.css": ["class", "gradebook", "managing", "assignments", "packs", "dashboard", "questions", "guide"],
+        "class.css": [
+            "help-panel", "class", "gradebook", "managing", "assignments", "packs", "dashboard", "questions", "guide",
+        ],
         "handout.css": ["base", "prose", "images", "charts", "results", "handout", "summary", "handout-print"],
         "summary.css": ["summary", "cheat-sheet"],
         "keys.css": ["keys"],
         "lab-picker.css": ["lab-picker"],
         "live-sandbox.css": ["live-sandbox"],
-        "review.css": ["review"],
+        "review.css": ["banner", "help-panel", "review"],
+        "banner.css": ["banner"],
+        "sandbox.css": ["sandbox"],
         "demo.css": ["demo"],
         "recording.css": ["recording"],
         "manual.css": ["manual"],
@@ -57,7 +61,7 @@ package struct PageFile: Sendable {
                 parts.first == "base"
                 ? "\(Theme.colours)\n\(Theme.scenes)\n\(Theme.charts)\n\(PageStyle.drawings)\n" : ""
             type = "text/css; charset=utf-8"
-            text = theme + Self.compactStyles(parts.compactMap { Self.read("styles/\($0).css") }.joined())
+            text = Self.compactStyles(theme + parts.compactMap { Self.read("styles/\($0).css") }.joined())
         } else {
             let isImage = name.hasSuffix(".svg")
             guard !name.utf8.contains(UInt8(ascii: "/")), let source = Self.read(isImage ? name : "scripts/" + name)
@@ -89,8 +93,8 @@ package struct PageFile: Sendable {
         var quote: UInt8?
         for byte in compactLines(of: source).joined(separator: " ").utf8 {
             if quote == nil {
-                if byte == space, let last = bytes.last, " {};:,".utf8.contains(last) { continue }
-                if "{}".utf8.contains(byte), bytes.last == space { bytes.removeLast() }
+                if byte == space, let last = bytes.last, " {};:,>".utf8.contains(last) { continue }
+                if "{}>".utf8.contains(byte), bytes.last == space { bytes.removeLast() }
                 if byte == UInt8(ascii: "}"), bytes.last == UInt8(ascii: ";") { bytes.removeLast() }
                 if "\"'".utf8.contains(byte) { quote = byte }
             } else if byte == quote {

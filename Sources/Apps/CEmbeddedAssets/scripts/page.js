@@ -3,10 +3,10 @@ import { copyAttributes, morphChanged, track } from './morph.js'
 import { fetchScenes } from './scene-layout.js'
 import { fitShell, showLastEntry, showNewEntry } from './shell-size.js'
 import { setStatus } from './status.js'
+import { reducedMotion } from './tween.js'
 
 const byId = (id) => document.getElementById(id)
 const content = byId('content')
-const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
 
 // The stage updates itself on the event `page:update`.
 const parts = ['bar', 'reading', 'tries', 'shell', 'inputs', 'places'].map(byId).filter(Boolean)

@@ -27,6 +27,7 @@ const heightOf = (element) => element?.getBoundingClientRect().height ?? 0
 const pixels = (element, property) => Number.parseFloat(getComputedStyle(element).getPropertyValue(property)) || 0
 const setPixels = (property, value) => root.style.setProperty(property, `${value}px`)
 const lastEntry = () => byId('entries').lastElementChild
+const isOutdated = () => 'outdated' in byId('entries').dataset
 const hasLargeChart = () => stage.querySelector('.time-chart.large') !== null
 const isCut = (part) => root.matches(`[data-cut~=${part}]`)
 
@@ -118,7 +119,7 @@ function divide() {
   const mayHaveChart = hasPlayback && hasLargeChart() && !side.querySelector('#editors')
   const fitsResized = resized >= frame + least + LARGE_CHART
   const hasChart = mayHaveChart && (resized ? fitsResized : give('stage', given.stage + LARGE_CHART))
-  if (!('outdated' in byId('entries').dataset)) for (const lines of [1, SHORT_LINES]) give('log', logs[lines])
+  if (!isOutdated()) for (const lines of [1, SHORT_LINES]) give('log', logs[lines])
   for (const height of table) give('table', height)
 
   const cuts = {
@@ -171,6 +172,7 @@ function scrollLog() {
   root.style.removeProperty('--cut-line')
   if (!entry) return
   log.scrollTop = 0
+  if (phone.matches && isOutdated()) return
   const { top, bottom, height } = log.getBoundingClientRect()
   const reply = isReading && entry.querySelector('.typed + :not(.typed)')
   const isCrowded = reply && height - heightOf(entry.firstElementChild) < REPLY_LINES * pixels(reply, 'line-height')

@@ -13,7 +13,12 @@ struct PersonalLink: Sendable {
     }
 
     /// The page's script adds a Copy button, and corrects the origin to the one that the browser uses.
-    var markup: Markup { "<a href=\"\(url: path)\" id=\"own-link\" translate=\"no\">\(url)</a>" }
+    var markup: Markup {
+        """
+        <a href="\(url: path)" id="own-link" translate="no">\(url)</a>\
+        <script type="module" src="\(url: PageFiles.address("personal-link.js"))"></script>
+        """
+    }
 
     var card: Markup {
         """

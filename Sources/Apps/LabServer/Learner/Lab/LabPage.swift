@@ -91,6 +91,7 @@ final class LabPage {
             head: """
                 <script type="module" src="\(url: PageFiles.address(isReadOnly ? "review.js" : "lab.js"))"></script>
                 \(if: isReadOnly, "<link rel=\"stylesheet\" href=\"\(url: PageFiles.address("review.css"))\">")
+                \(if: address.isSandbox, "<link rel=\"stylesheet\" href=\"\(url: PageFiles.address("sandbox.css"))\">")
                 \(if: !isReadOnly && visitor.enrolment?.role == .learner, helpScript)
                 \(if: isDemo || playsMistake, demoFiles)
                 \(if: running != nil, #"<noscript><meta http-equiv="refresh" content="2"></noscript>"#)

@@ -23,6 +23,7 @@ package struct LearnerView: Sendable, Hashable, Codable {
 
     var banner: Markup {
         """
+        <link rel="stylesheet" href="\(url: PageFiles.address("banner.css"))">
         <aside class="banner" aria-label="Learner view">
           <span><b>Learner view</b> of <bdi>\(className)</bdi>. Your work here is not part of its grades.</span>
           <a href="\(url: ClassAddress(id: classID).path(Self.part, [("do", "leave")]))">Back to the dashboard</a>
