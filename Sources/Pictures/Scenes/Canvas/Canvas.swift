@@ -46,6 +46,16 @@ package final class Canvas {
     /// Whether a task beside the stage shows this measure. The scene then leaves out its own value, which may differ.
     func isGraded(_ measure: String?) -> Bool { options.isOnStage && measure.flatMap(goal)?.figure != nil }
 
+    /// What a drawing writes for its own value of a measure: `own`, unless a task beside the stage grades the measure.
+    ///
+    /// It is then the task's figure. If the two are on different sides of the limit, they describe different runs or
+    /// moments, and the result is nil.
+    func figure(_ own: String, of measure: String, value: Double) -> String? {
+        guard isGraded(measure), let goal = goal(for: measure) else { return own }
+        let isMet = goal.isMinimum ? value >= goal.limit : value <= goal.limit
+        return isMet == goal.isMet ? goal.figure : nil
+    }
+
     func misses(_ measure: String) -> Bool { goal(for: measure).map { $0.figure != nil && !$0.isMet } ?? false }
 
     /// Whether the measure's goal is missed, and this value is above its limit.

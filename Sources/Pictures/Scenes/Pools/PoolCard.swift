@@ -40,6 +40,7 @@ struct PoolCard {
         let inUse = client.pools.reduce(0) { $0 + $1.inUse }
         var detail = client.pools.count == 1 ? "\(inUse) of \(client.capacity) in use" : "\(client.capacity) per server"
         if client.pools.count > rows.count { detail = "\(client.pools.count - rows.count) more servers" }
+        let isOversized: Bool = canvas.misses("surplus")
         if let goalSize { detail = "size \(client.maxPoolSize), goal \(goalSize)" }
         let label = "\(client.name), \(detail), \(client.waiting) waiting"
         let short: String =
@@ -49,7 +50,7 @@ struct PoolCard {
         canvas.part(
             "pool-" + client.name, name: client.name, label: label, ink: .accent, commands: PoolMenus.client(client)
         ) {
-            canvas.rect(box, .outline, .accent, radius: 9, key: "box")
+            canvas.rect(box, .outline, isOversized ? .failure : .accent, radius: 9, key: "box")
             canvas.text(
                 client.name, at: Point(box.x + 11, box.y + 14), .bold, maxWidth: box.width - 26 - detailWidth,
                 key: "title")
@@ -80,7 +81,7 @@ struct PoolCard {
         for index in 0..<count {
             let corner = Point(grid.x + Double(index % perLine) * pitch, grid.y + Double(index / perLine) * pitch)
             let slot = Rect(corner.x, corner.y, pitch, pitch).inset(margin, margin)
-            let style = Style(pool.slots.dropFirst(index).first)
+            let style = Style(pool.slots.dropFirst(index).first, isOversized: canvas.misses("surplus"))
             guard count > Self.maxRoundedSlots else {
                 canvas.rect(slot, style.fill, style.ink, radius: pitch / 6, key: "\(index)")
                 continue
@@ -100,9 +101,10 @@ struct PoolCard {
         let ink: Ink
 
         /// A nil slot is a connection that has not been opened.
-        init(_ slot: PoolsSnapshot.Slot?) {
+        init(_ slot: PoolsSnapshot.Slot?, isOversized: Bool) {
             switch slot {
             case .busy(let request)?: (fill, ink) = (.solid, request.dot.ink)
+            case .idle? where isOversized, nil where isOversized: (fill, ink) = (.tinted, .failure)
             case .idle?: (fill, ink) = (.outline, .dim)
             case .opening?: (fill, ink) = (.hatched, .dim)
             case nil: (fill, ink) = (.wash, .dim)

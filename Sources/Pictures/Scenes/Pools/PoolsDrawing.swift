@@ -18,8 +18,22 @@ struct PoolsDrawing {
 
     private static func loadBoxes(_ count: Int, on canvas: Canvas) -> [Rect] {
         canvas.pick(
-            Rect(0, 34, 104, 194).rows(count, gap: 20, maxHeight: 52),
+            Rect(0, 34, 104, 194).rows(count, gap: 20, maxHeight: 60),
             narrow: Rect(0, 0, count > 1 ? 240 : 116, 34).columns(count, gap: 4))
+    }
+
+    private static func serverBoxes(of scene: PoolsScene, on canvas: Canvas) -> [Rect] {
+        let area: Rect = canvas.pick(Rect(548, 2, 170, 238), narrow: Rect(258, 2, 92, 198))
+        let servers = scene.pools.servers
+        guard !canvas.isNarrow, let cores = scene.cores else {
+            return area.rows(servers.count, gap: canvas.pick(9, narrow: 4), maxHeight: canvas.pick(74, narrow: 64))
+        }
+        var top: Double = area.y
+        return servers.map { server in
+            let box = Rect(area.x, top, area.width, server.host == cores.host ? 48 + CorePanel.height : 42)
+            top = box.maxY + 9
+            return box
+        }
     }
 
     init(scene: PoolsScene, target: PoolsScene?, canvas: Canvas) {
@@ -36,9 +50,7 @@ struct PoolsDrawing {
         }
         outlines = zip(missing, boxes.dropFirst(cards.count)).map { ($0, $1) }
         loads = zip(pools.loads, Self.loadBoxes(pools.loads.count, on: canvas)).map { ($0, $1) }
-        let serverBoxes: [Rect] = canvas.pick(Rect(548, 2, 170, 238), narrow: Rect(258, 2, 92, 198))
-            .rows(pools.servers.count, gap: canvas.pick(9, narrow: 4), maxHeight: canvas.pick(74, narrow: 64))
-        servers = zip(pools.servers, serverBoxes).map { ($0, $1) }
+        servers = zip(pools.servers, Self.serverBoxes(of: scene, on: canvas)).map { ($0, $1) }
     }
 
     func draw() {
@@ -69,12 +81,21 @@ struct PoolsDrawing {
         let outcome = load.isRunning ? load.detail : "\(Figure.whole(load.answered)) done"
         let detail = load.failed > 0 ? "\(Figure.whole(load.failed)) failed" : outcome
         let fits = TextStyle.bold.width(of: load.name) <= box.width - 10
+        let width: Double = box.width - canvas.pick(10, narrow: 4)
+        var goal: SceneGoal? = canvas.isGraded(load.kind) ? canvas.goal(for: load.kind) : nil
+        if load.failed > 0, !canvas.misses(load.kind) { goal = nil }
+        let hasLimit: Bool = goal != nil && box.height >= 50
+        var detailInk: Ink = load.failed > 0 ? .failure : .dim
+        if let goal { detailInk = goal.isMet ? .good : .failure }
         canvas.part("load-" + load.name, name: load.name, label: label, ink: ink, commands: commands) {
             canvas.rect(box, .tinted, ink, radius: 9, key: "box")
             canvas.labels(
-                fits ? load.name : String(load.name.prefix { $0 != "-" }), detail, at: box.centre,
-                detailInk: load.failed > 0 ? .failure : .dim, anchor: .middle,
-                maxWidth: box.width - canvas.pick(10, narrow: 4))
+                fits && goal == nil ? load.name : load.kind, goal?.figure ?? detail,
+                at: box.centre.moved(0, hasLimit ? -7.5 : 0), detailInk: detailInk, anchor: .middle, maxWidth: width)
+            guard let goal else { return }
+            if !goal.isMet { canvas.failureMark(at: Point(box.maxX - 7, box.y + 7), radius: 7) }
+            guard hasLimit else { return }
+            canvas.text(goal.limitText, at: box.centre.moved(0, 16), .small, anchor: .middle, maxWidth: width)
         }
     }
 
@@ -142,7 +163,11 @@ struct PoolsDrawing {
                 canvas.queue(requests.map(\.dot), of: pool.queued + selecting, head: head, length: length)
                 guard card.rows.count == 1 else { return }
                 let words = selecting > 0 ? canvas.pick("wait for a server", narrow: "no server") : "wait in line"
-                canvas.textIfFree(words, at: head.moved(-4, -18), .small, anchor: .end, key: "why")
+                let isBlamed = loads.contains {
+                    $0.load.clients.contains(card.client.name) && canvas.misses($0.load.kind)
+                }
+                let ink: Ink = isBlamed ? .failure : .dim
+                canvas.textIfFree(words, at: head.moved(-4, -18), .small, ink, anchor: .end, key: "why")
             }
         }
     }
@@ -154,8 +179,10 @@ struct PoolsDrawing {
         canvas.part("server-" + server.host, name: server.name, label: label, commands: PoolMenus.server(server)) {
             canvas.frame(box, condition)
             guard !canvas.isNarrow else { return drawSummary(of: server, condition, in: box) }
-            let isHigh = box.height >= 66
-            let top = Point(box.x + 10, box.centre.y - (isHigh ? 22 : 9))
+            let hasCores: Bool = box.height > CorePanel.height
+            let head = Rect(box.x, box.y, box.width, box.height - (hasCores ? CorePanel.height : 0))
+            let isHigh = head.height >= 66
+            let top = Point(box.x + 10, head.centre.y - (isHigh ? 22 : 9))
             canvas.text(server.name, at: top, .bold, maxWidth: 84, key: "title")
             let roleInk: Ink = server.role == .primary ? .accent : condition.ink
             canvas.text(
@@ -166,6 +193,8 @@ struct PoolsDrawing {
                 let point = top.moved(0, (isHigh ? 29 : 18) + Double(row) * 15)
                 canvas.text(line.text, at: point, .small, line.ink, maxWidth: box.width - 20, key: "detail-\(row)")
             }
+            guard hasCores, server.role != .down else { return }
+            scene.cores?.draw(in: Rect(top.x, head.maxY, box.width - 20, CorePanel.height), on: canvas)
         }
     }
 
@@ -216,7 +245,9 @@ struct PoolsDrawing {
             LegendKey(symbols: inks.map { .cell(.solid, $0) }, words: "in use"),
             LegendKey(symbol: .cell(.outline, .dim), words: "idle"),
             LegendKey(symbol: .cell(.hatched, .dim), words: "opening"),
-            LegendKey(symbol: .cell(.wash, .dim), words: "not opened"),
+            canvas.misses("surplus")
+                ? LegendKey(symbol: .cell(.tinted, .failure), words: "spare")
+                : LegendKey(symbol: .cell(.wash, .dim), words: "not opened"),
             LegendKey(symbols: inks.map { .dot(RequestDot(ink: $0)) }, words: "waiting"),
         ]
     }

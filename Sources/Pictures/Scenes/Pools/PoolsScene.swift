@@ -12,12 +12,20 @@ package struct PoolsScene: Scene {
     let pools: PoolsSnapshot
     /// Names in focus that do not exist yet.
     let planned: [String]
+    /// Nil unless a part such as `work/8` gives the milliseconds of CPU that a request needs.
+    let cores: CorePanel?
+    package let extraParts: [String]
 
     package static func subjects(in sandbox: Sandbox) -> [String] { sandbox.platform.poolSubjects }
 
     package init(_ sandbox: Sandbox, focus: Focus) {
-        pools = sandbox.platform.poolsSnapshot(of: focus.names, cluster: sandbox.cluster)
-        planned = Array(focus.missing(from: Self.subjects(in: sandbox)).prefix(3 - pools.clients.count))
+        let work = focus.option("work")
+        let pools = sandbox.platform.poolsSnapshot(
+            of: focus.names.filter { $0 != work?.part }, cluster: sandbox.cluster)
+        self.pools = pools
+        extraParts = work.map { [$0.part] } ?? []
+        planned = Array(focus.missing(from: Self.subjects(in: sandbox) + extraParts).prefix(3 - pools.clients.count))
+        cores = work.flatMap { CorePanel(pools, workMs: $0.value, cluster: sandbox.cluster) }
     }
 
     package func draw(on canvas: Canvas, target: Self?) {
@@ -71,7 +79,7 @@ package struct PoolsScene: Scene {
             SceneTable("Pools", columns: ["pool", "server", "in use", "open", "size", "waiting"], rows: rows),
             SceneTable("Servers", columns: ["server", "role", "connections", "reads", "stale reads"], rows: servers),
             heap.table,
-        ]
+        ] + [cores?.table].compactMap(\.self)
     }
 }
 
@@ -84,6 +92,9 @@ extension PoolsSnapshot.Client {
 
 extension PoolsSnapshot.Load {
     var failed: Int { failures.reduce(0) { $0 + $1.count } }
+
+    /// "users" for the load `users-2`. A quantity marks the load by this name.
+    var kind: String { String(name.prefix { $0 != "-" }) }
 
     var detail: String { isRunning ? users.map { counted($0, "user") } ?? TrafficWords.rate(rate ?? 0) : "ended" }
 }

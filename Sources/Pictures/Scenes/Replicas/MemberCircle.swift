@@ -59,6 +59,11 @@ struct MemberCircle {
             return .rounded([start] + corners + [Point(corners.last?.x ?? start.x, end.y), end])
         }
         if seats.count == 3, seat == seats[2] { return .lane(start, seat.moved(-radius - 4, 14), bend: 26) }
+        if seats.count == 3, seat == seats[1], start.y > Self.centre.y + 1 {
+            // Next to the clients, the lane would seem to start at the box that it passes.
+            let (x, y): (Double, Double) = (start.x + 36, seat.y + 8)
+            return .rounded([start, Point(x, start.y), Point(x, y), Point(seat.x - radius - 6, y)])
+        }
         if seats.count == 3 || seat == seats.first || seat == seats.last {
             return .lane(start, seat.moved(-radius - 7, 0), bend: 26)
         }
@@ -143,7 +148,7 @@ struct MemberCircle {
         let maxLines: Int = layout.pick(seats.count > 5 ? 2 : 3, narrow: Int(rowHeight / 15))
         let isCrowded: Bool = maxLines < 3
         let remarks: [(text: String, ink: Ink)] =
-            goal(for: member).map { [("goal: " + $0, .accent)] } ?? view.remarks(on: member)
+            goal(for: member).map { [("goal: " + $0, .accent)] } ?? view.remarks(on: member, canvas: canvas)
         var lines: [(text: String, ink: Ink)] = [(view.title(of: member), member.condition == .down ? .failure : .text)]
         lines += ([(detail(of: member), .dim)] + remarks).suffix(isCrowded ? 1 : 2)
         // Votes are counted by host, so the name replaces the least important line.

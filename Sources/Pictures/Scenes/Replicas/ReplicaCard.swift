@@ -13,6 +13,8 @@ struct ReplicaCard {
     /// A bar instead of dots, from 0 to 1.
     private var share: Double?
     private var commands: [SceneCommand] = []
+    /// The number of lost writes, if the title has it.
+    private var lost: Int?
 
     init(_ view: ReplicaView, riskInk: Ink) {
         if let values = view.values, let reader = view.reader {
@@ -24,6 +26,7 @@ struct ReplicaCard {
         } else if let member = view.memberAtRisk, view.lostAndDoomedWrites > view.lostWrites {
             let reason = "\(member.name) acknowledged them, but the new primary will never get them."
             say("\(countedWrites(view.lostAndDoomedWrites)) lost", .failure, reason)
+            lost = view.lostAndDoomedWrites
         } else if let member = view.memberAtRisk, let count = member.log?.atRisk {
             let copies = view.group.members.count { $0.log?.atRisk ?? 0 > 0 }
             let holders = copies > 1 ? "\(copies) of \(view.group.members.count) members have" : "\(member.name) has"
@@ -119,6 +122,7 @@ struct ReplicaCard {
             say(
                 "\(countedWrites(view.lostWrites)) lost", .failure,
                 "\(subject) acknowledged, but only \(holder) had \(object).")
+            lost = view.lostWrites
         } else {
             title = "\(countedWrites(loss.writes)) discarded"
             text = "No client had been told that \(loss.writes == 1 ? "it was" : "they were") saved."
@@ -197,6 +201,12 @@ struct ReplicaCard {
         // The narrow layout has room for the title only.
         let box: Rect = canvas.pick(Rect(466, 216, 254, 84), narrow: Rect(0, 208, 352, 24))
         let inner = box.inset(14, 0)
+        var title: String = self.title
+        if let lost {
+            let own = Figure.grouped(Double(lost))
+            let figure = canvas.figure(own, of: "lost", value: Double(lost))
+            if figure != own { title = figure.map { "\($0) lost" } ?? "Writes lost" }
+        }
         canvas.part("card", name: "status", label: "\(title). \(text)", commands: commands) {
             canvas.rect(box, .wash, ink, radius: 10, key: "box")
             let dotsWidth = Double(dots.count) * 15

@@ -29,7 +29,7 @@ struct ReplicaClientColumn {
         }
         let clients = order.prefix(maxClients).sorted().map { view.clients[$0] }
         for (client, box) in zip(clients, boxes(clients.count, maxHeight: 76, on: canvas)) {
-            let status = status(of: client)
+            let status = status(of: client, on: canvas)
             canvas.named([client.name]) {
                 canvas.group("lanes-" + client.name) {
                     drawLanes(of: client, from: start(of: box, on: canvas), on: canvas)
@@ -92,12 +92,15 @@ struct ReplicaClientColumn {
         }
     }
 
-    private func status(of client: ReplicaClient) -> (text: String, ink: Ink) {
+    private func status(of client: ReplicaClient, on canvas: Canvas) -> (text: String, ink: Ink) {
         switch client.status {
         case .waiting: return ("waiting", .warning)
         case .stale: return ("stale reads", .failure)
         case .failing, .served, .ended:
-            let count = client.failed > 0 ? Figure.grouped(Double(client.failed)) : "none"
+            var count = client.failed > 0 ? Figure.grouped(Double(client.failed)) : "none"
+            if client.failed > 0, client.failed == view.failed {
+                count = canvas.figure(count, of: "failed", value: Double(client.failed)) ?? "some"
+            }
             return ("\(count) failed", client.failed > 0 && client.status != .served ? .failure : .dim)
         }
     }

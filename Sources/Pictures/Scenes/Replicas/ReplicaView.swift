@@ -143,8 +143,14 @@ struct ReplicaView: Equatable {
     }
 
     /// What is unusual about a member, in a few words each. The lag comes last.
-    func remarks(on member: ReplicaMember) -> [(text: String, ink: Ink)] {
-        [trait(of: member), lagText(of: member).map { ($0, .warning) }].compactMap { $0 }
+    ///
+    /// - Parameter canvas: If a task grades the lag, the member that is furthest behind has the task's figure.
+    func remarks(on member: ReplicaMember, canvas: Canvas? = nil) -> [(text: String, ink: Ink)] {
+        var lag: String? = lagText(of: member)
+        if let canvas, lag != nil, member.lag == maxLag, canvas.isGraded("lag") {
+            lag = canvas.figure("", of: "lag", value: member.lag).map { "\($0) behind" } ?? "behind"
+        }
+        return [trait(of: member), lag.map { ($0, .warning) }].compactMap { $0 }
     }
 
     func priority(of member: ReplicaMember) -> Double {

@@ -93,6 +93,7 @@ package struct ReplicasScene: Scene {
         drawTitle(of: view, on: canvas)
         canvas.named(["members"]) { circle.draw(on: canvas) }
         canvas.named(["clients"]) { ReplicaClientColumn(view: view, circle: circle).draw(on: canvas) }
+        canvas.named(["sentinels"]) { SentinelBadges(view: view, circle: circle).draw(on: canvas) }
         if let values = view.values {
             canvas.named(["documents"]) { values.draw(in: panel) }
         } else if let sequence = view.sequence {

@@ -100,6 +100,9 @@ extension DemandChart {
         label("starting", shape.startingLabels, .small, shape.lane.ink, anchor: .end)
         if shape.lane.showsUsable, ["cost", "surplus"].contains(where: labels.canvas.misses) {
             label("too many idle nodes", shape.unusedLabels, .bold, .failure)
+        } else if let idle = shape.lane.idleServers, labels.canvas.goal(for: "surplus")?.figure != nil {
+            let ink: Ink = labels.canvas.misses("surplus") ? .failure : .dim
+            label("\(idle) of \(shape.lane.state.current.ready) servers idle", shape.latestUnusedLabels, .bold, ink)
         } else if scene.lanes.count == 1 {
             label("spare capacity", shape.unusedLabels, .small, .dim)
         }

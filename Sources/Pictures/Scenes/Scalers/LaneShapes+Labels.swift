@@ -37,6 +37,13 @@ extension LaneShapes {
             .map { Point($0.middle, ($0.demand + $0.capacity) / 2) }
     }
 
+    /// Positions in the gap below the last stair, or else above it.
+    var latestUnusedLabels: [Point] {
+        let stair = columns.reversed().prefix { $0.sample.ready == lane.state.current.ready }
+        return stair.map { Point($0.middle, ($0.demand + $0.capacity) / 2) }
+            + stair.map { Point($0.middle, $0.capacity - 12) }
+    }
+
     var expectedLabels: [Point] {
         let points = expectedPoints
         guard let first = points.first, let top = points.map(\.y).min() else { return [] }

@@ -36,6 +36,13 @@ struct ScalerLane: Sendable, Equatable {
         return sample.map { $0.capacity / Double($0.ready) } ?? 0
     }
 
+    /// How many of a service's servers the present demand leaves without work, on average; nil if none.
+    var idleServers: Int? {
+        guard case .service = state.target, unitCapacity > 0 else { return nil }
+        let idle: Double = ((state.current.capacity - state.current.demand) / unitCapacity).rounded()
+        return idle >= 1 ? Int(idle) : nil
+    }
+
     /// The sample that begins the elastic run's worst stretch of late or failed requests.
     var worstIncident: CapacitySample? {
         guard state.run != nil else { return nil }

@@ -8,9 +8,7 @@ struct KeyPanel {
     static func height(on canvas: Canvas) -> Double { canvas.pick(122, narrow: 54) }
 
     private var summary: String {
-        if cache.entries == 1, let age = cache.newestAge { return "stored \(Figure.span(seconds: age.rounded())) ago" }
-        return
-            "\(Figure.whole(cache.entries)) of \(Figure.whole(cache.size)) entries, \(Figure.whole(cache.evictions)) evicted"
+        "\(Figure.whole(cache.entries)) of \(Figure.whole(cache.size)) entries, \(Figure.whole(cache.evictions)) evicted"
     }
 
     func draw(on canvas: Canvas) {

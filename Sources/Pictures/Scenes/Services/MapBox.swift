@@ -21,10 +21,6 @@ struct MapBox {
     private var titles: [String] = []
     private var state = ""
     private var detail = ""
-    /// The measure of which `detail` is the clients' figure.
-    private var detailMeasure: String?
-    /// Replaces `state` if a task grades the share of requests that succeed.
-    private var stateWithoutFigure: String?
     private var gauge: Gauge?
     private var isDown = false
     private(set) var stepper: SizeStepper?
@@ -35,12 +31,12 @@ struct MapBox {
 
     private static let cacheCells = 10
 
-    init(_ node: MapGraph.Node, in scene: ServicesScene, steppers: [SizeStepper] = []) {
+    init(_ node: MapGraph.Node, in scene: ServicesScene, steppers: [SizeStepper] = [], on canvas: Canvas) {
         switch node {
-        case .clients(let clients): describe(clients, in: scene)
-        case .cache(let cache, let call): describe(cache, of: call)
+        case .clients(let clients): describe(clients, in: scene, on: canvas)
+        case .cache(let cache, let call): describe(cache, of: call, on: canvas)
         case .service(let service):
-            describe(service, in: scene)
+            describe(service, in: scene, on: canvas)
             stepper = steppers.first { $0.service == service.name }
         case .balancer(let balancer):
             key = "balancer-" + balancer.name
@@ -50,7 +46,7 @@ struct MapBox {
             health = isDown ? .failing : .fine
             commands = TrafficMenus.balancer(balancer)
         case .group(let nodes):
-            let boxes = nodes.map { MapBox($0, in: scene) }
+            let boxes = nodes.map { MapBox($0, in: scene, on: canvas) }
             key = "more"
             titles = ["\(nodes.count) more"]
             names = boxes.flatMap { $0.names + $0.titles.suffix(1) }
@@ -61,39 +57,49 @@ struct MapBox {
         }
     }
 
-    private mutating func describe(_ clients: ServiceMapSnapshot.Caller, in scene: ServicesScene) {
+    private mutating func describe(_ clients: ServiceMapSnapshot.Caller, in scene: ServicesScene, on canvas: Canvas) {
         key = "clients-" + clients.name
         titles = [clients.name]
         names = ["clients"]
         health = clients.isFailing ? .failing : .fine
         let errors = clients.errorRate ?? 0
         state = !clients.isRunning ? "stopped" : errors > 0 ? "\(TrafficWords.smallShare(errors)) errors" : "no errors"
-        detail = clients.latencyMs.map { "\(scene.map.figure) \(Figure.span(ms: $0))" } ?? ""
-        detailMeasure = scene.map.figure
-        if clients.isRunning, errors > 0 { stateWithoutFigure = errors < 0.5 ? "some errors" : "mostly errors" }
+        if clients.isRunning, errors > 0, canvas.isGraded("success") || canvas.isGraded("errors") {
+            state = errors < 0.5 ? "some errors" : "mostly errors"
+        }
+        if let latency = clients.latencyMs, !canvas.isGraded(scene.map.figure) {
+            detail = "\(scene.map.figure) \(Figure.span(ms: latency))"
+        }
         if let stuck = scene.stuckRequests(of: clients), !clients.isFailing {
             health = .strained
             detail = "\(Figure.whole(Int(stuck))) waiting"
-            detailMeasure = nil
         }
         commands = TrafficMenus.caller(clients)
     }
 
-    private mutating func describe(_ cache: ServiceMapSnapshot.Cache, of call: ServiceMapSnapshot.Caller) {
+    private mutating func describe(
+        _ cache: ServiceMapSnapshot.Cache, of call: ServiceMapSnapshot.Caller, on canvas: Canvas
+    ) {
         key = "cache-" + call.name
         titles = ["\(call.target) cache", "cache"]
         names = ["caches", call.name]
         health = cache.entries == 0 || cache.missesMost || cache.isOftenStale ? .strained : .fine
         state = cache.entries == 0 ? "empty" : cache.hitRate.map { "\(Figure.percent($0)) hits" } ?? "no lookups"
         let stale = cache.staleRate ?? 0
-        detail = stale >= 0.005 ? "\(TrafficWords.smallShare(stale)) stale" : "\(Figure.percent(cache.fill)) full"
+        let share = canvas.figure(TrafficWords.smallShare(stale), of: "stale", value: 100 * stale) ?? "some"
+        detail = stale >= 0.005 ? "\(share) stale" : "\(Figure.percent(cache.fill)) full"
+        if cache.size == 1, let age = cache.newestAge { detail = "\(Figure.span(seconds: age.rounded())) old" }
         // A small box shows only its state, which must explain its colour.
         if cache.isOftenStale, !cache.missesMost { swap(&state, &detail) }
+        if canvas.misses("surplus") {
+            health = .failing
+            state = "too large"
+        }
         gauge = .entries(fill: cache.fill)
         commands = TrafficMenus.cache(cache, of: call.name)
     }
 
-    private mutating func describe(_ service: ServiceMapSnapshot.Service, in scene: ServicesScene) {
+    private mutating func describe(_ service: ServiceMapSnapshot.Service, in scene: ServicesScene, on canvas: Canvas) {
         key = "service-" + service.name
         titles = (service.servers.count > 1 ? ["\(service.name) \u{D7}\(service.servers.count)"] : []) + [service.name]
         names = ["services"] + (service.receivesMessages || service.hasBacklog ? ["queues"] : [])
@@ -105,14 +111,14 @@ struct MapBox {
         let lost = scene.lostMessages(of: service)
         if lost > 0 { health = .failing }
         backlog = service.hasBacklog ? service.queued : 0
+        let age = canvas.figure(Figure.span(seconds: service.oldestSeconds), of: "age", value: service.oldestSeconds)
         let lines = [
             lost > 0 ? "\(Figure.whole(lost)) lost" : nil,
             service.trouble, service.hasBacklog ? "\(Figure.whole(service.queued)) queued" : nil,
-            service.hasBacklog && !service.waitsForCalls
-                ? "oldest \(Figure.span(seconds: service.oldestSeconds))" : nil,
+            service.hasBacklog && !service.waitsForCalls ? age.map { "oldest \($0)" } : nil,
             service.hasBacklog || isDown
                 ? nil : service.isJustResized ? "just resized" : "\(Figure.percent(service.busy)) busy",
-            service.waitsForCalls ? "waits for calls" : isDown ? "" : service.latencyText(in: scene),
+            service.waitsForCalls ? "waits for calls" : isDown ? "" : service.latencyText(in: scene, on: canvas),
         ].compactMap(\.self)
         state = lines[0]
         detail = lines[1]
@@ -123,11 +129,7 @@ struct MapBox {
 
     func draw(in box: Rect, on canvas: Canvas) {
         var content = self
-        if canvas.isGraded(detailMeasure) { content.detail = "" }
-        if let stateWithoutFigure, canvas.isGraded("success") || canvas.isGraded("errors") {
-            content.state = stateWithoutFigure
-        }
-        let label = ([titles[0], content.state, content.detail].filter { !$0.isEmpty }).joined(separator: ", ")
+        let label = ([titles[0], state, detail].filter { !$0.isEmpty }).joined(separator: ", ")
         let hasStepperBelow = box.height >= 56 + SizeStepper.height
         var area = box.inset(box.width < 110 ? 6 : 9, 0)
         if let stepper, hasStepperBelow {
@@ -216,8 +218,9 @@ struct MapBox {
 }
 
 extension ServiceMapSnapshot.Service {
-    /// The latency that its slowest caller sees; empty if it has none.
-    fileprivate func latencyText(in scene: ServicesScene) -> String {
+    /// The latency that its slowest caller sees; empty if it has none, or if a task grades that figure.
+    fileprivate func latencyText(in scene: ServicesScene, on canvas: Canvas) -> String {
+        guard !canvas.isGraded(scene.map.figure) else { return "" }
         let latency = scene.map.callers.filter { $0.services == [name] }.compactMap(\.latencyMs).max()
         return latency.map { "\(scene.map.figure) \(Figure.span(ms: $0))" } ?? ""
     }

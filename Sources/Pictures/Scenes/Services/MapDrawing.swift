@@ -13,13 +13,16 @@ struct MapDrawing {
     private let obstacles: [Rect]
     /// The rate at which a link has its full width.
     private let maxRate: Double
+    /// The rate of the call that the measure `load` describes.
+    private let measuredRate: Double?
 
     init(scene: ServicesScene, canvas: Canvas) {
         let graph = MapGraph(scene.map, maxPerLayer: canvas.pick(4, narrow: 3)) {
-            MapBox($0, in: scene).health.rawValue
+            MapBox($0, in: scene, on: canvas).health.rawValue
         }
         self.canvas = canvas
         self.graph = graph
+        measuredRate = scene.level(of: MapMeasure.load.rawValue)?.value
         var bounds = canvas.bounds
         if scene.keyPanel != nil { bounds.height -= KeyPanel.height(on: canvas) }
         let options = canvas.options
@@ -29,7 +32,7 @@ struct MapDrawing {
         let steppers = options.isInteractive && options.allowsResizing ? usable : []
         let layout = MapLayout(graph, in: bounds, hasSteppers: !steppers.isEmpty, on: canvas)
         self.layout = layout
-        boxes = layout.boxes.map { (MapBox(graph.nodes[$0.node], in: scene, steppers: steppers), $0.box) }
+        boxes = layout.boxes.map { (MapBox(graph.nodes[$0.node], in: scene, steppers: steppers, on: canvas), $0.box) }
         links = graph.links.map { ($0, layout.route(of: $0)) }.filter { $0.1.count > 1 }
             .sorted { $0.0.health.rawValue < $1.0.health.rawValue }
         queues = canvas.isNarrow ? [] : boxes.filter { $0.content.stepper != nil }.flatMap(Self.queue)
@@ -66,17 +69,24 @@ struct MapDrawing {
         canvas.text(text, at: point, .small, .dim, maxWidth: .infinity, key: "span")
     }
 
+    private func isMeasured(_ link: MapGraph.Link) -> Bool { link.sender?.service != nil && link.rate == measuredRate }
+
+    private func health(of link: MapGraph.Link) -> MapBox.Health {
+        isMeasured(link) && canvas.exceeds("load", link.rate) ? .failing : link.health
+    }
+
     private func draw(_ link: MapGraph.Link, along route: [Point]) {
+        let health = health(of: link)
         let path = layout.path(through: route)
         let caller = link.sender
         let isCut = caller?.isBreakerOpen == true
         let width = isCut ? 2 : 2 + 10 * link.rate / maxRate
-        let ink = link.health == .fine ? .rule : link.health.ink
+        let ink = health == .fine ? .rule : health.ink
         let isDashed = isCut || link.rate == 0 || caller?.isAsync == true
         canvas.stroke(path, ink, isDashed ? .dashed : .solid, width: caller?.isAsync == true ? 2 : width, key: "line")
         if link.rate > 0, !isCut {
             let spacing = min(60, 11 / (link.rate / maxRate).squareRoot())
-            let dots = link.health == .fine ? Ink.accent : width >= 5 && !isDashed ? .card : ink
+            let dots = health == .fine ? Ink.accent : width >= 5 && !isDashed ? .card : ink
             canvas.flow(path, dots, spacing: spacing, size: dots == .card ? 3 : 5.5, key: "flow")
         }
         if caller?.breaker != nil { drawBreaker(at: lastMiddle(of: route), isOpen: isCut) }
@@ -99,17 +109,20 @@ struct MapDrawing {
 
     private func drawLabel(of link: MapGraph.Link, along route: [Point]) {
         guard let caller = link.caller else { return }
-        for lines in link.wordings {
+        let goal: SceneGoal? = isMeasured(link) && canvas.isGraded("load") ? canvas.goal(for: "load") : nil
+        let rate: String? = goal == nil ? link.rateText : canvas.figure(link.rateText, of: "load", value: link.rate)
+        let wordings = link.wordings(rate: rate, limit: goal?.limit)
+        for lines in wordings {
             let shown = canvas.pick(lines, narrow: [lines.joined(separator: caller.isBreakerOpen ? " " : ", ")])
             for (centres, anchor) in places(for: link, along: route, lines: shown.count) {
                 let areas = zip(shown, centres).map { Canvas.box(of: $0, at: $1, .small, anchor: anchor) }
                 guard areas.allSatisfy(isFree) else { continue }
-                let label = "\(caller.name) to \(caller.target), \(link.wordings[0].joined(separator: " "))"
+                let label = "\(caller.name) to \(caller.target), \(wordings[0].joined(separator: " "))"
                 let key = "label-\(link.from)-\(link.to)"
                 return canvas.part(key, name: caller.name, label: label, commands: TrafficMenus.caller(caller)) {
                     for (line, (text, centre)) in zip(shown, centres).enumerated() {
                         canvas.text(
-                            text, at: centre, .small, link.health.ink, anchor: anchor, maxWidth: .infinity,
+                            text, at: centre, .small, health(of: link).ink, anchor: anchor, maxWidth: .infinity,
                             key: "\(line)")
                     }
                 }
@@ -164,19 +177,24 @@ extension MapGraph.Link {
         return [caller.name] + kinds.compactMap(\.self)
     }
 
+    fileprivate var rateText: String {
+        (rate < 10 ? Figure.decimal(rate, places: 1) : Figure.whole(Int(rate.rounded()))) + "/s"
+    }
+
     /// The lines of its label, in ever shorter wordings.
-    fileprivate var wordings: [[String]] {
-        let rate = (rate < 10 ? Figure.decimal(rate, places: 1) : Figure.whole(Int(rate.rounded()))) + "/s"
-        guard let sender else { return [[rate]] }
+    fileprivate func wordings(rate figure: String?, limit: Double?) -> [[String]] {
+        let rate: [String] = figure.map { [$0] } ?? []
+        guard let sender else { return [rate] }
         if sender.isBreakerOpen, let state = sender.breaker?.words { return [["breaker", state], [state]] }
         if sender.isRetrying {
             let factor = sender.amplificationText
-            return [[rate, "\(factor) load"], ["\(factor) load"], [rate, factor], [factor]]
+            return [rate + ["\(factor) load"], ["\(factor) load"], rate + [factor], [factor]]
         }
         if sender.isFailing, sender.service != nil, let share = sender.errorRate {
             let note = "\(Figure.percent(share)) fail"
-            return [[rate, note], [note], [rate]]
+            return [rate + [note], [note], rate]
         }
-        return sender.isAsync ? [[rate, "async"], [rate]] : [[rate]]
+        if let limit { return [rate + ["goal: \(Figure.compact(limit))"], rate] }
+        return sender.isAsync ? [rate + ["async"], rate] : [rate]
     }
 }

@@ -12,7 +12,7 @@ package struct ServicesScene: Scene {
 
     let map: ServiceMapSnapshot
     let steppers: [SizeStepper]
-    /// The number of unanswered requests, by the name of their clients.
+    /// The number of unanswered requests, by the name of their clients or call.
     private let inFlight: [String: Int64]
     private let measures: [MapMeasure]
     private let showsKeys: Bool
@@ -30,7 +30,7 @@ package struct ServicesScene: Scene {
         map = sandbox.platform.traffic.serviceMap(
             around: focus.names, figure: latency.rawValue, lossesSince: max(focus.start, 0))
         let traffic = sandbox.platform.traffic
-        let counts = traffic.clientIndices.map { (traffic.clients[$0].settings.name, traffic.clients[$0].inFlight) }
+        let counts = traffic.clients.map { ($0.settings.name, $0.inFlight) }
         inFlight = Dictionary(counts, uniquingKeysWith: +)
         steppers = map.services.compactMap { SizeStepper.all(for: $0).first { focus.names.contains($0.part) } }
         named = map.callers.filter { $0.service != nil && focus.names.contains($0.name) }
@@ -47,7 +47,24 @@ package struct ServicesScene: Scene {
             return canvas.placeholder("There are no services yet. traffic.service creates one.")
         }
         MapDrawing(scene: self, canvas: canvas).draw()
-        if let keyPanel { canvas.named(["keys", "caches"]) { canvas.group("keys") { keyPanel.draw(on: canvas) } } }
+        if let queuePanel {
+            canvas.named(["keys", "caches", queuePanel.service]) {
+                canvas.group("queue") { queuePanel.draw(on: canvas) }
+            }
+        } else if let keyPanel {
+            canvas.named(["keys", "caches"]) { canvas.group("keys") { keyPanel.draw(on: canvas) } }
+        }
+    }
+
+    /// It replaces the keys if there is only one.
+    private var queuePanel: QueuePanel? {
+        guard let cache = keyPanel?.cache, cache.keys.map(\.keyCount) == [1],
+            let call = calls.first(where: { $0.cache == cache })
+        else { return nil }
+        let others = map.callers.filter { $0.target == call.target && $0 != call }.map(\.name)
+        return QueuePanel(
+            service: call.target, misses: Int(inFlight[call.name] ?? 0), otherNames: others,
+            others: others.reduce(0) { $0 + Int(inFlight[$1] ?? 0) })
     }
 
     var keyPanel: KeyPanel? {
