@@ -202,7 +202,7 @@ let package = Package(
         pictures.module("Scenes", ["LabViews"]),
         pictures.module("LabScenes", ["LabEngine", "Scenes"]),
         pictures.module("LabMarkup", ["LabScenes"]),
-        pictures.tests("LabViewsTests", ["LabViews"], fixtures: ["Golden"]),
+        pictures.tests("LabViewsTests", ["LabViews"]),
         pictures.tests("ScenesTests", ["Scenes", "LabShell"], fixtures: ["Golden"]),
         pictures.tests("LabScenesTests", ["LabScenes"]),
 

@@ -57,9 +57,7 @@ package struct PageFile: Sendable {
 
     package init?(named name: String) {
         if let parts = Self.styleSheets[name] {
-            let theme =
-                parts.first == "base"
-                ? "\(Theme.colours)\n\(Theme.scenes)\n\(Theme.charts)\n\(PageStyle.drawings)\n" : ""
+            let theme = parts.first == "base" ? "\(Theme.colours)\n\(Theme.scenes)\n\(Theme.charts)\n" : ""
             type = "text/css; charset=utf-8"
             text = Self.compactStyles(theme + parts.compactMap { Self.read("styles/\($0).css") }.joined())
         } else {

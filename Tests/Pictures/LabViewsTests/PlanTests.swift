@@ -1,5 +1,4 @@
 import BSON
-import TestSupport
 import Testing
 
 @testable import LabViews
@@ -55,14 +54,6 @@ import Testing
         #expect(lines.contains { $0.hasPrefix("Level 3: IXSCAN a_1") })
     }
 
-    @Test func pictureMatchesTheGoldenFile() throws {
-        let text = PlanSVG.document(try plan())
-        let picture = SVGPicture(text)
-        #expect(picture.faults == [])
-        #expect(picture.texts.contains { $0.text == "shard-02: COLLSCAN (full scan)" })
-        try Golden.expect(text, named: "plan.svg")
-    }
-
     @Test func aPlanThatWasNotRun() throws {
         let reply: BSONDocument = [
             "queryPlanner": ["namespace": "a.b", "winningPlan": ["stage": "COLLSCAN", "direction": "backward"]]
@@ -70,29 +61,5 @@ import Testing
         let plan = try #require(PlanPicture(explain: reply))
         #expect(PlanText.lines(plan, on: Surface()) == ["a.b: plan only, not executed", "COLLSCAN backward"])
         #expect(PlanPicture(explain: ["ok": 1]) == nil)
-    }
-
-    /// A plan with many shards or nested stages is truncated to fit the picture, with a note that says so.
-    @Test func largePlansAreBounded() throws {
-        var deep: BSONDocument = ["stage": "COLLSCAN"]
-        for _ in 0..<90 { deep = ["stage": "FETCH", "inputStage": .document(deep)] }
-        let shards = (0..<200).map { number -> BSONValue in
-            ["shardName": .string("shard-\(number)"), "winningPlan": ["stage": "COLLSCAN"]]
-        }
-        for tree: BSONDocument in [deep, ["stage": "SHARD_MERGE", "shards": .array(shards)]] {
-            let plan = try #require(
-                PlanPicture(explain: ["queryPlanner": ["namespace": "a.b", "winningPlan": .document(tree)]]))
-            let picture = SVGPicture(PlanSVG.document(plan))
-            #expect(picture.faults.prefix(3) == [])
-        }
-        let wide = try #require(
-            PlanPicture(
-                explain: [
-                    "queryPlanner": [
-                        "namespace": "a.b", "winningPlan": ["stage": "SHARD_MERGE", "shards": .array(shards)],
-                    ]
-                ]))
-        let picture = SVGPicture(PlanSVG.document(wide))
-        #expect(picture.texts.last?.text == "81 more stages not shown.")
     }
 }

@@ -3,7 +3,6 @@ import CloudPlatform
 import LabSandbox
 import ShardCluster
 import SimKernel
-import TestSupport
 import Testing
 
 @testable import LabViews
@@ -74,58 +73,9 @@ import Testing
         #expect(lines.joined().utf8.allSatisfy { $0 < 0x80 })
     }
 
-    @Test func pictureMatchesTheGoldenFile() throws {
-        let text = TimelineSVG.document(Self.picture)
-        #expect(SVGPicture(text).faults == [])
-        try Golden.expect(text, named: "timeline.svg")
-    }
-
     @Test func reportsAnEmptyTimeline() {
         let none = TimelinePicture(lanes: [], now: 100)
         #expect(TimelineText.lines(none, on: .plain) == [TimelineText.nothing])
-        let picture = SVGPicture(TimelineSVG.document(none))
-        #expect(picture.faults == [])
-        #expect(picture.texts.contains { $0.text == TimelineText.nothing })
-    }
-
-    /// With 1 to 1,000 events, some simultaneous, nothing is clipped or overlaps, and omitted events are counted.
-    @Test(arguments: [1, 5, 60, 500, 1_000])
-    func readableWithFewAndMany(events: Int) {
-        var generator = Generator(seed: UInt64(events))
-        var lanes: [TimelinePicture.Lane] = []
-        for number in 0..<events {
-            let start = Double(generator.below(4_000))
-            let end = generator.below(5) == 0 ? nil : start + Double(generator.below(300))
-            let group = TimelinePicture.Group.allCases[Int(generator.below(4))]
-            let name = "lane with a rather long name \(generator.below(20))"
-            let place = lanes.firstIndex { $0.group == group && $0.name == name } ?? lanes.count
-            if place == lanes.count { lanes.append(.init(group, name)) }
-            if group == .elections, generator.below(3) > 0 {
-                let kind = TimelinePicture.Mark.Kind.allCases[Int(generator.below(5))]
-                lanes[place].marks.append(.init(time: start, kind: kind, text: "event \(number)"))
-            } else {
-                lanes[place].bars.append(
-                    .init(start: start, end: end, text: "event \(number)", hasFailed: generator.below(4) == 0))
-            }
-        }
-        for place in lanes.indices {
-            lanes[place].bars.sort { $0.start < $1.start }
-            lanes[place].marks.sort { $0.time < $1.time }
-        }
-        let picture = TimelinePicture(lanes: lanes, now: 4_300)
-        let shown = picture.lanes.reduce(0) { $0 + $1.count }
-        #expect(shown + picture.omittedCount == events)
-        #expect(shown <= TimelinePicture.maxItems)
-        #expect(picture.lanes.count <= 4 * TimelinePicture.maxLanes)
-        let drawing = SVGPicture(TimelineSVG.document(picture))
-        #expect(drawing.faults.prefix(3) == [])
-        #expect(drawing.texts.contains { $0.text == picture.omissionNote } == (picture.omittedCount > 0))
-        for width in [40, 80, 200] {
-            let lines = TimelineText.lines(picture, on: Surface(width: width))
-            #expect(lines.allSatisfy { TextWidth.of($0) <= width })
-            #expect(lines.count < 100)
-        }
-        #expect(TimelineSVG.document(picture) == TimelineSVG.document(TimelinePicture(lanes: lanes, now: 4_300)))
     }
 
     @Test func keepsTheNewest() {
@@ -140,16 +90,6 @@ import Testing
         let few = TimelinePicture(lanes: lanes, now: 9, maxLanes: 2)
         #expect(few.lanes.map(\.name) == ["7", "8"])
         #expect(few.omittedCount == 7)
-    }
-
-    @Test func escapesHostileNames() {
-        let name = "</text><script>alert(1)</script>&\u{1B}[2J\u{202E}"
-        let picture = TimelinePicture(
-            lanes: [.init(.faults, name, bars: [.init(start: 1, end: 2, text: name)])], now: 3)
-        let drawing = SVGPicture(TimelineSVG.document(picture, title: name))
-        #expect(drawing.faults == [])
-        #expect(!drawing.source.contains("<script"))
-        #expect(drawing.texts.contains { $0.title?.contains("</text>") == true || $0.text.contains("</text>") })
     }
 
     /// The timeline comes from a cluster whose primary is killed and restarted.

@@ -3,6 +3,7 @@ import LabEngine
 import LabSandbox
 import LabShell
 import LabViews
+import Scenes
 import SystemIO
 
 /// `:explain db.orders.find({ ... })`: the plan of a read as a tree.
@@ -15,7 +16,7 @@ struct ExplainPage {
     }
 
     func drawing(_ expression: String) -> Result<String, PlainError> {
-        picture(expression).map { PlanSVG.document($0, title: "Plan of \(expression)") }
+        picture(expression).map { $0.rendered(title: "Plan of \(expression)").file }
     }
 
     /// Runs on copies, so that a view changes nothing.

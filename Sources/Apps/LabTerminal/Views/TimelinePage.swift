@@ -4,6 +4,7 @@ import LabEngine
 import LabSandbox
 import LabViews
 import PlatformCore
+import Scenes
 import ShardCluster
 import SimKernel
 import SystemIO
@@ -18,7 +19,7 @@ struct TimelinePage {
     }
 
     func drawing(_ argument: String) -> Result<String, PlainError> {
-        picture(argument).map { TimelineSVG.document($0) }
+        picture(argument).map { $0.rendered().file }
     }
 
     private func picture(_ argument: String) -> Result<TimelinePicture, PlainError> {

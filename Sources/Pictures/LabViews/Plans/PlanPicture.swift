@@ -29,7 +29,7 @@ package struct PlanPicture: Sendable, Hashable {
         }
 
         /// Whether it scans the whole collection.
-        var isScan: Bool { name == "COLLSCAN" }
+        package var isScan: Bool { name == "COLLSCAN" }
     }
 
     package let namespace: String

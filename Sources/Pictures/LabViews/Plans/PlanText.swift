@@ -9,14 +9,14 @@ package enum PlanText {
         return [surface.paint(heading, .bold)] + drawn(picture.root, first: "", rest: "", on: surface)
     }
 
-    static func heading(_ picture: PlanPicture) -> String {
+    package static func heading(_ picture: PlanPicture) -> String {
         guard let totals = picture.totals else { return "\(picture.namespace): plan only, not executed" }
         let examined = "\(counted(totals.documents, "document")) and \(counted(totals.keys, "key"))"
         return "\(picture.namespace): \(totals.returned) returned, \(examined) examined, \(totals.ms) ms"
     }
 
     /// What a stage returned and examined.
-    static func counts(_ stage: PlanPicture.Stage) -> String {
+    package static func counts(_ stage: PlanPicture.Stage) -> String {
         var parts: [String] = []
         if let keys = stage.keys { parts.append(counted(keys, "key")) }
         if let documents = stage.documents { parts.append(counted(documents, "document")) }
@@ -24,7 +24,7 @@ package enum PlanText {
         return parts.joined(separator: ", ")
     }
 
-    static func words(_ stage: PlanPicture.Stage) -> String {
+    package static func words(_ stage: PlanPicture.Stage) -> String {
         let place = stage.shard.map { "\($0): " } ?? ""
         let details = stage.details.isEmpty ? "" : " " + stage.details.joined(separator: ", ")
         let counts = counts(stage)

@@ -3,7 +3,7 @@ package struct TimelinePicture: Sendable, Hashable {
     package enum Group: Int, Sendable, Hashable, CaseIterable {
         case elections, members, faults, migrations, events
 
-        var title: String {
+        package var title: String {
             switch self {
             case .elections: "Elections"
             case .members: "Processes down"
@@ -118,7 +118,7 @@ package struct TimelinePicture: Sendable, Hashable {
     package var span: Double { max(now - start, 1) }
 
     /// A time's position between the start (0) and now (1).
-    func share(_ time: Double) -> Double { min(max((time - start) / span, 0), 1) }
+    package func share(_ time: Double) -> Double { min(max((time - start) / span, 0), 1) }
 
     private static func newest(of lanes: [Lane], limit: Int) -> [Lane] {
         let times = lanes.flatMap { $0.bars.map(\.start) + $0.marks.map(\.time) }.sorted(by: >)

@@ -102,10 +102,10 @@ struct TimelineRow {
 }
 
 /// The labelled times of an axis: round ones within the picture's span.
-struct TimelineAxis {
-    let ticks: [Double]
+package struct TimelineAxis {
+    package let ticks: [Double]
 
-    init(_ picture: TimelinePicture, maxTicks: Int) {
+    package init(_ picture: TimelinePicture, maxTicks: Int) {
         let end = picture.start + picture.span
         let scale = ChartScale(covering: picture.start...end, steps: maxTicks, isTime: true)
         let whole = scale.ticks.filter { $0 >= picture.start && $0 <= end && $0 == $0.rounded() }

@@ -2,7 +2,7 @@ import Wording
 
 /// A timeline as text: one row per lane on a common time axis, then the latest events as sentences.
 package enum TimelineText {
-    static let nothing = "No elections, faults or migrations yet."
+    package static let nothing = "No elections, faults or migrations yet."
 
     /// - Parameter limit: The maximum number of sentences. A plain surface gets sentences only.
     package static func lines(_ picture: TimelinePicture, on surface: Surface, limit: Int = 12) -> [String] {

@@ -2,13 +2,13 @@ import Wording
 
 extension TimelinePicture {
     /// An event as a sentence without a full stop, with its time.
-    struct Fact {
-        let time: Double
-        let text: String
+    package struct Fact {
+        package let time: Double
+        package let text: String
     }
 
     /// All events, oldest first.
-    var facts: [Fact] {
+    package var facts: [Fact] {
         let facts = lanes.flatMap { lane in
             lane.bars.map { Fact(time: $0.start, text: Self.words(of: $0, in: lane)) }
                 + lane.marks.map { Fact(time: $0.time, text: "\(lane.name): \($0.text)") }
@@ -18,7 +18,7 @@ extension TimelinePicture {
     }
 
     /// A bar's description: name, duration and phases.
-    static func words(of bar: Bar, in lane: Lane) -> String {
+    package static func words(of bar: Bar, in lane: Lane) -> String {
         let span = bar.end.map { " \(bar.hasFailed ? "failed after" : "for") \(Figure.span(seconds: $0 - bar.start))" }
         switch lane.group {
         case .elections: return "\(lane.name): \(bar.end == nil ? "no primary since then" : bar.text)"
@@ -67,17 +67,17 @@ extension TimelinePicture {
     }
 
     /// A note on what was left out; nil if nothing was.
-    var omissionNote: String? {
+    package var omissionNote: String? {
         omittedCount > 0 ? "\(counted(omittedCount, "earlier event")) not shown." : nil
     }
 
-    var period: String {
+    package var period: String {
         "\(Figure.clock(seconds: Int64(start))) to \(Figure.clock(seconds: Int64(now.rounded(.up))))"
     }
 }
 
 extension TimelinePicture.Mark.Kind {
-    var name: String {
+    package var name: String {
         switch self {
         case .elected: "primary elected"
         case .lost: "election lost"

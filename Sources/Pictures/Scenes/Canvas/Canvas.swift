@@ -104,6 +104,12 @@ package final class Canvas {
         markup += "</g>"
     }
 
+    func withTooltip(_ text: String, _ body: () -> Void) {
+        markup += "<g><title>\(TerminalText.cleanLine(text))</title>"
+        body()
+        markup += "</g>"
+    }
+
     /// The id of the group that is being drawn.
     var groupID: String { ids.current }
 

@@ -66,9 +66,17 @@ package struct RenderedScene: Sendable {
     private let chart: TimeChart?
 
     package init(_ scene: any Scene, options: RenderOptions = RenderOptions()) {
+        // A thumbnail shows a solved step, so its caption could give an answer away.
+        let label = options.isThumbnail ? scene.title : "\(scene.title). \(scene.caption)"
+        self.init(kind: scene.kind, label: label, headlines: scene.headlines, options: options) { canvas in
+            scene.draw(on: canvas, anyTarget: options.target)
+        }
+    }
+
+    /// - Parameter label: The text for screen readers.
+    init(kind: String, label: String, headlines: [Headline] = [], options: RenderOptions, draw: (Canvas) -> Void) {
         let canvas = Canvas(options)
-        scene.draw(on: canvas, anyTarget: options.target)
-        headlines = scene.headlines
+        draw(canvas)
         let entries = HeadlineEntry.all(headlines, options: options)
         ownBounds = canvas.ownBounds
         chart = canvas.fluidChart
@@ -82,9 +90,9 @@ package struct RenderedScene: Sendable {
         texts = canvas.texts
         content = "\(canvas.markup)\(canvas.overlay)"
         partNames = canvas.names
-        kind = scene.kind
-        // A thumbnail shows a solved step, so its caption could give an answer away.
-        label = options.isThumbnail ? scene.title : "\(scene.title). \(scene.caption)"
+        self.headlines = headlines
+        self.kind = kind
+        self.label = label
         self.options = options
     }
 

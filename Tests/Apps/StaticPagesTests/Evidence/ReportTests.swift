@@ -156,7 +156,7 @@ import Wording
         #expect(levels.first == 1 && zip(levels, levels.dropFirst()).allSatisfy { $1 <= $0 + 1 })
         // The others are inside of a chart.
         let drawings = page.matches(of: /<svg(?! class="(plot|marker|missed)| viewBox="0 0 1000)/)
-        #expect(drawings.count == page.matches(of: /role="img"/).count + 1)
+        #expect(drawings.count == page.matches(of: /role="img"/).count)
     }
 
     @Test func series() throws {

@@ -9,7 +9,7 @@ enum ReportPage {
     /// - Parameter theme: The style sheets that declare the colours and style the scenes.
     static func document(_ report: EvidenceReport, theme: [StaticString]) -> String {
         let sections = sections(of: report)
-        let styles: [Markup] = (theme + [ReportStyle.sheet, PageStyle.drawings]).map { "\(raw: $0)" }
+        let styles: [Markup] = (theme + [ReportStyle.sheet]).map { "\(raw: $0)" }
         let html: Markup = """
             <html lang="en">
             <head>
@@ -22,7 +22,6 @@ enum ReportPage {
             </head>
             <body>
               <a class="skip" href="#content">Skip to content</a>
-              <svg class="patterns" aria-hidden="true">\(SVGStyle.hatch(id: "hatch"))</svg>
               <main id="content">
                 \(Markup.lines([CoverSection.markup(report, contents: sections)] + sections.map(section)))
               </main>

@@ -47,10 +47,9 @@ enum ReportStyle {
         .charts .fixed-chart { width: 100%; max-width: 640px } .charts table { font-size: 13px }
         .charts th { font-size: inherit }
         .charts caption { position: absolute; left: -9999px }
-        .drawing, .fixed-chart { display: block; max-width: 100%; height: auto }
+        .fixed-chart { display: block; max-width: 100%; height: auto }
         .scene { display: block; width: 100%; max-width: 960px; height: auto; margin-top: 8px }
         .words { position: absolute; left: -9999px; width: 300px; padding-left: 20px }
-        .patterns { position: absolute; width: 0; height: 0 }
         @media screen and (max-width: 700px) { main { padding: 8px 8px 32px } header, section { padding: 18px 14px }
           h1 { font-size: 30px } .result { font-size: 18px } nav ol { columns: 1 }
           .drawn .wide { display: none } .words { position: static; width: auto; margin: 0 }

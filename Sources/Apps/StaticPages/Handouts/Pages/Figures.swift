@@ -1,4 +1,3 @@
-import Foundation
 import LabMarkup
 import LabScenes
 import LabViews
@@ -13,9 +12,7 @@ enum Figures {
         let scene = stage.scene
         return """
             <figure class="stage">
-              <div class="wide" tabindex="0" role="group" aria-label="Scene" translate="no">
-                \(stage.rendered(options).markup)
-              </div>
+              \(wide(stage.rendered(options)))
               <figcaption><b>\(title).</b> \(scene.caption)</figcaption>
             </figure>
             """
@@ -27,7 +24,8 @@ enum Figures {
         switch picture {
         case .data(let data)? where isSolved || !data.isEmpty: return ChartFigure.markup(data)
         case .scene(let stage)?: return scene(stage, "\(title), \(moment)", id: id)
-        case .timeline(let timeline)? where isSolved || !timeline.isEmpty: return self.timeline(timeline, title: title)
+        case .timeline(let timeline)? where isSolved || !timeline.isEmpty:
+            return "<figure class=\"stage\">\(wide(timeline.rendered(title: title, id: id)))</figure>"
         default:
             return """
                 <figure class="chart">
@@ -38,11 +36,8 @@ enum Figures {
         }
     }
 
-    private static func timeline(_ picture: TimelinePicture, title: String) -> Markup {
-        let file = Data(TimelineSVG.document(picture, title: title, width: 760).utf8).base64EncodedString()
-        let text = TimelineText.lines(picture, on: .plain).joined(separator: " ")
-        return
-            "<figure class=\"stage\"><img src=\"data:image/svg+xml;base64,\(file)\" alt=\"\(title): \(text)\"></figure>"
+    private static func wide(_ scene: RenderedScene) -> Markup {
+        #"<div class="wide" tabindex="0" role="group" aria-label="Scene" translate="no">\#(scene.markup)</div>"#
     }
 }
 

@@ -1,11 +1,12 @@
 import LabViews
+import Scenes
 import Wording
 
 /// Elections, faults, migrations and other events on one time axis.
 enum TimelineSection {
     static func section(_ report: EvidenceReport) -> ReportSection? {
         guard let picture = report.timeline, !picture.isEmpty else { return nil }
-        let drawing = TimelineSVG.embedded(picture, title: "Timeline of the lab", id: "timeline")
+        let drawing = picture.rendered(title: "Timeline of the lab").markup
         let lines = TimelineText.lines(picture, on: .plain, limit: 40)
         return ReportSection(
             "timeline", "Timeline",

@@ -5,33 +5,7 @@ import Testing
 
 @testable import LabViews
 
-/// SVG files are well formed, have a title and a description, and have no clipped or overlapping text.
-@Suite struct SVGTests {
-    /// Checks that `SVGPicture.faults` detects each kind of problem.
-    @Test func faultsAreFound() {
-        var drawing = SVGDrawing(width: 100)
-        drawing.text("one two", x: 10, y: 20)
-        drawing.text("three", x: 40, y: 24)
-        #expect(SVGPicture(drawing.document(name: "a", title: "t", description: "d")).faults.count == 1)
-        var wide = SVGDrawing(width: 100)
-        wide.text("a text that is wider", x: 10, y: 20)
-        #expect(SVGPicture(wide.document(name: "a", title: "t", description: "d")).faults.count == 1)
-        var outside = SVGDrawing(width: 100)
-        outside.rectangle(x: 90, y: 0, width: 20, height: 5, style: "box")
-        outside.circle(x: 4, y: 20, radius: 5, style: "box")
-        outside.path([(0, 30), (104, 30)], isClosed: false, style: "box")
-        #expect(SVGPicture(outside.document(name: "a", title: "t", description: "d")).faults.count == 3)
-        let broken = outside.document(name: "a", title: "t", description: "d")
-        #expect(SVGPicture(broken.replacing("</desc>", with: "")).faults.count == 4)
-    }
-
-    @Test func hasTitleAndDescription() {
-        let text = TimelineSVG.document(TimelineTests.picture, title: "My week")
-        #expect(text.contains("<title id=\"timeline-title\">My week</title>"))
-        #expect(text.contains("<desc id=\"timeline-desc\">0:00:20 to 0:03:00: 1 election"))
-        #expect(text.contains("aria-labelledby=\"timeline-title timeline-desc\""))
-    }
-
+@Suite struct ReplicationTests {
     @Test func replicaSets() throws {
         var cluster = Cluster(Topology(shards: ["rs0", "rs1"], replicas: 3), generator: Generator(seed: 3), at: 0)
         cluster.advance(to: .seconds(30))
