@@ -17,25 +17,11 @@ enum ExternalEditor {
                 atPath: path, contents: Data((text + "\n").utf8), attributes: [.posixPermissions: 0o600])
         else { throw PlainError("Cannot create \(path).") }
         defer { unlink(path) }
-        // As in git, the variable is a shell command, which may have arguments.
-        // Without the trap, Ctrl-C would end the shell even if the editor handles it.
-        let succeeded = TerminalModes.suspended { run(["sh", "-c", "trap : INT; \(editor) \"$1\"", "sh", path]) }
+        let succeeded = TerminalModes.suspended { ForegroundProgram.run("\(editor) \"$1\"", argument: path) == 0 }
         let failure = "The editor \"\(editor)\" failed, so nothing was run."
         guard let data = FileManager.default.contents(atPath: path) else { throw PlainError(failure) }
         var code = String(decoding: data, as: UTF8.self).replacing("\r\n", with: "\n").trimmingPrefix("\u{FEFF}")
         while code.last?.isNewline == true { code.removeLast() }
         return (String(code), succeeded ? nil : failure)
-    }
-
-    /// Foundation's `Process` starts a new process group, which cannot use the terminal.
-    private static func run(_ arguments: [String]) -> Bool {
-        let words = arguments.map { strdup($0) }
-        let variables = ProcessInfo.processInfo.environment.map { strdup("\($0)=\($1)") }
-        defer { for text in words + variables { free(text) } }
-        var id: pid_t = 0
-        guard posix_spawn(&id, "/bin/sh", nil, nil, words + [nil], variables + [nil]) == 0 else { return false }
-        var status: Int32 = 0
-        while waitpid(id, &status, 0) < 0, errno == EINTR {}
-        return status == 0
     }
 }

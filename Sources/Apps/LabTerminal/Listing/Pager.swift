@@ -8,13 +8,10 @@ package enum Pager {
         let text = lines.map { $0 + "\n" }.joined()
         let terminal = TerminalFacts.now()
         let command = EnvironmentVariable.pager.value ?? "$(command -v less || command -v more || echo cat)"
-        guard terminal.isInputTerminal, terminal.canRedraw(isPlain: false),
-            let pipe = popen("trap : INT; LESS=${LESS-FRX} \(command)", "w")
-        else { return try Console.write(text) }
-        // The pager handles Ctrl-C.
-        signal(SIGINT, SIG_IGN)
-        fputs(text, pipe)
-        // The status of a shell that has not found the program.
-        if pclose(pipe) >> 8 == 127 { try Console.write(text) }
+        guard terminal.isInputTerminal, terminal.canRedraw(isPlain: false) else { return try Console.write(text) }
+        // The pager handles Ctrl-C. Unlike `SIG_IGN`, a handler is not inherited.
+        signal(SIGINT) { _ in }
+        let status = ForegroundProgram.run("LESS=${LESS-FRX} \(command)", input: text)
+        if status == ForegroundProgram.notFound { try Console.write(text) }
     }
 }
