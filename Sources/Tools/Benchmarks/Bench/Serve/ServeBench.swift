@@ -157,24 +157,29 @@ extension Benchmark {
 
     private static func memoryCosts(of program: URL) throws -> [BenchResult] {
         let labs = LabsFolder.bundled.ids().count
-        func memory(attempts: Int) throws -> (totalBytes: Int, bytesPerAttempt: Int) {
+        func memory(learners: Int) throws -> (totalBytes: Int, bytesPerAttempt: [String: Int]) {
             try BenchStore.with(inMemory: true) {
-                try ServeCost.memory(program: program, store: $0, attempts: attempts)
+                try ServeCost.memory(program: program, store: $0, learners: learners)
             }
         }
         // Few enough that a server evicts none of them.
-        let few = try memory(attempts: 40 * labs)
-        let many = try memory(attempts: 5_000)
+        let few = try memory(learners: 40).bytesPerAttempt
+        let heaviest = few.max { $0.value < $1.value } ?? (key: "", value: 0)
+        let many = try memory(learners: 5_000 / labs)
         return [
             .size(
-                "serve-attempt", bytes: few.bytesPerAttempt, wanted: 600_000,
+                "serve-attempt", bytes: few.values.reduce(0, +) / few.count, wanted: 600_000,
                 conditions:
                     "growth of the memory of the server and its workers per open attempt, with 40 on each of \(labs) labs"
             ),
             .size(
+                "serve-heaviest-attempt", bytes: heaviest.value, wanted: 5_000_000,
+                conditions: "the same for \(heaviest.key), the lab that needs the most"),
+            .size(
                 "serve-memory", bytes: many.totalBytes, wanted: 4 << 30,
                 conditions:
-                    "memory of the server and its workers with 5,000 open attempts on \(labs) labs, each with an input"),
+                    "memory of the server and its workers with about 5,000 open attempts on \(labs) labs, each with an input"
+            ),
         ]
     }
 }

@@ -74,24 +74,28 @@ enum ServeCost {
         return sizes.values.reduce(0, +)
     }
 
-    /// Opens practice attempts on all labs in turn, each with one input.
+    /// Each learner opens a practice attempt with one input, on one lab after the other.
     ///
-    /// - Returns: the resident memory of the server and its workers afterwards, and its growth since the start divided by the attempts.
-    static func memory(program: URL, store: BenchStore, attempts: Int) throws -> (totalBytes: Int, bytesPerAttempt: Int)
-    {
+    /// - Returns: The resident memory of the server and its workers afterwards, and each lab's growth per attempt.
+    static func memory(program: URL, store: BenchStore, learners: Int) throws -> (
+        totalBytes: Int, bytesPerAttempt: [String: Int]
+    ) {
         let server = try ServeProcess(program: program, store: store)
         defer { server.stop() }
-        let labs = try server.labs()
         let client = try ServeClient(port: server.port)
-        let start = server.processes.residentBytes
-        for attempt in 0..<attempts {
-            if attempt % labs.count == 0 {
-                client.signOut()
-                _ = try client.join("learner \(attempt)")
-            }
-            try client.type("1 + 1", on: "/labs/\(labs[attempt % labs.count])?seed=\(attempt)", version: 0)
+        let tokens = try (0..<learners).map { number in
+            client.signOut()
+            return try client.join("learner \(number)")
         }
-        let total = server.processes.residentBytes
-        return (total, (total - start) / attempts)
+        var bytesPerAttempt: [String: Int] = [:]
+        for lab in try server.labs() {
+            let start = server.processes.residentBytes
+            for (seed, token) in tokens.enumerated() {
+                client.signIn(token)
+                try client.type("1 + 1", on: "/labs/\(lab)?seed=\(seed)", version: 0)
+            }
+            bytesPerAttempt[lab] = (server.processes.residentBytes - start) / learners
+        }
+        return (server.processes.residentBytes, bytesPerAttempt)
     }
 }
