@@ -80,6 +80,10 @@ struct ShardWorkTests {
         #expect(moving.caption.hasSuffix("to shard-03, which slows both down."))
         #expect(texts(moving).count { $0 == "copying: inserts take 50 % longer" } == 2)
         #expect(layoutProblems(of: moving) == [])
+        var stopped = playground
+        try stopped.run("sh.stopBalancer()")
+        for _ in 0..<60 where !blocks(stopped).data.moves.isEmpty { try stopped.run(#"wait("1s")"#) }
+        #expect(texts(blocks(stopped)).count { $0 == "was copying until a moment ago" } == 2)
         try playground.run(#"load.stop(); wait("2m")"#)
         let settled = blocks(playground)
         #expect(try #require(settled.tiles).groups.count < settled.data.axis?.segments.count ?? 0)

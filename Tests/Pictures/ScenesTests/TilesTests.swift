@@ -135,8 +135,24 @@ struct TilesTests {
         try playground.run("db.orders.findOne(); try { db.orders.insertOne({ _id: 1 }) } catch (error) {}")
         #expect(scene(playground).tiles?.request == nil)
         #expect(scene(playground).caption.hasPrefix("A shard refused the new document"))
+        #expect(RenderedScene(scene(playground)).texts.contains { $0.text == "insert refused: duplicate key" })
         try playground.run("db.orders.findOne()")
         #expect(!scene(playground).caption.contains("refused"))
+    }
+
+    @Test func aFailedMoveIsDrawnAtTheShardThatRefusedIt() throws {
+        var playground = try shop()
+        try playground.run(
+            """
+            \(Self.divide)
+            db.orders.insertMany([{ _id: 99, name: "Ada" }, { _id: 99, name: "Zoe" }])
+            try { sh.moveChunk("shop.orders", { name: "Zoe" }, "shard-01") } catch (error) {}
+            wait("1m")
+            """)
+        let failed = scene(playground)
+        #expect(failed.caption == "A chunk could not move from shard-02 to shard-01.")
+        #expect(RenderedScene(failed).texts.contains { $0.text == "refused the chunk: duplicate key" })
+        playground.expectUsable(failed)
     }
 
     @Test func duplicatesAreNamedOnRequest() throws {

@@ -119,6 +119,9 @@ extension ShardsScene {
         }
         if data.moves.count > 1 { return "\(data.moves.count) chunks are moving between different pairs of shards." }
         if let move = data.moves.first { return sentence(for: move) }
+        if tiles != nil, let move = failedMove {
+            return "A chunk could not move from \(data.shards[move.from].name) to \(data.shards[move.to].name)."
+        }
         if data.hasJustMoved, tiles == nil, let move = data.lastMove, move.error == nil {
             return "A chunk has just moved from \(data.shards[move.from].name) to \(data.shards[move.to].name)."
         }

@@ -220,6 +220,9 @@ package struct ShardsScene: Scene {
         data.axis?.query.map { $0.spans == nil && $0.shards.count < data.shards.count } ?? false
     }
 
+    /// The last migration, if it has failed and no other is running.
+    var failedMove: ShardingSnapshot.Move? { data.moves.isEmpty && data.lastMove?.error != nil ? data.lastMove : nil }
+
     var isLoaded: Bool { load?.isRunning == true }
 
     /// Whether queries pile up at a shard or, with blocks, inserts take all of its CPU.

@@ -16,7 +16,11 @@ struct TileRoutesDrawing {
         canvas.named(["app", "clients"] + used) {
             canvas.group("app") {
                 app = canvas.groupID
-                canvas.node(layout.app, "App", activity, border: tiles.request == nil ? .rule : .accent)
+                if scene.data.axis?.insertError == nil {
+                    canvas.node(layout.app, "App", activity, border: tiles.request == nil ? .rule : .accent)
+                } else {
+                    canvas.node(layout.app, "App", refusal, border: .failure, fill: .tinted)
+                }
             }
         }
         guard let router = layout.router, let axis = scene.data.axis else {
@@ -43,6 +47,11 @@ struct TileRoutesDrawing {
 
     private var hasTraffic: Bool {
         tiles.request == nil && (scene.work?.offered ?? 0 > 0 || tiles.blockBytes != nil && scene.isLoaded)
+    }
+
+    private var refusal: String {
+        let cause = scene.data.axis?.insertError == 11000 ? ": duplicate key" : ""
+        return "insert refused" + canvas.pick(cause, narrow: "")
     }
 
     private var activity: String {

@@ -137,17 +137,26 @@ struct TileText {
         if scene.isOverloaded(shard: index) { parts.append(surface.paint("overloaded", .red)) }
         if !shard.hasPrimary || shard.isDraining { parts.append(shard.hasPrimary ? "draining" : "no primary") }
         if let zones = Self.zones(of: shard) { parts.append(zones) }
-        if let copying = copying(onShard: index) { parts.append(copying) }
+        if let work = refusal(onShard: index) ?? copying(onShard: index) { parts.append(work) }
         if tiles.request == .query, tiles.isLit(shard: index) { parts.append("asked") }
         return parts.joined(separator: "  ")
     }
 
-    /// What a migration costs a shard at either end of it.
+    /// Says so if the shard has refused the last chunk.
+    func refusal(onShard index: Int) -> String? {
+        guard let move = scene.failedMove, move.to == index else { return nil }
+        return move.error == "DuplicateKey" ? "refused the chunk: duplicate key" : "the chunk did not arrive"
+    }
+
+    /// What a migration costs a shard at either end of it. The CPU is an average, so it stays high for a moment.
     func copying(onShard index: Int) -> String? {
-        guard scene.isLoaded, scene.data.moves.contains(where: { $0.from == index || $0.to == index }) else {
-            return nil
+        func involves(_ move: ShardingSnapshot.Move) -> Bool { move.from == index || move.to == index }
+        guard scene.isLoaded else { return nil }
+        if scene.data.moves.contains(where: involves) {
+            return "copying: inserts take \(Figure.percent(ServiceModel.migrationSlowdown - 1)) longer"
         }
-        return "copying: inserts take \(Figure.percent(ServiceModel.migrationSlowdown - 1)) longer"
+        guard scene.data.hasJustMoved, let move = scene.data.lastMove, involves(move) else { return nil }
+        return "was copying until a moment ago"
     }
 
     static func zones(of shard: ShardingSnapshot.Holder) -> String? {

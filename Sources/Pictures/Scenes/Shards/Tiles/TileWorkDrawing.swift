@@ -1,7 +1,7 @@
 import ShardCluster
 import Wording
 
-/// The extra work of shards, drawn where it arises: a block that is being copied, and a query that asks several shards.
+/// What happens at a shard: a block is being copied, a query asks several shards, or a chunk is refused.
 struct TileWorkDrawing {
     let scene: ShardsScene
     let tiles: Tiles
@@ -13,8 +13,11 @@ struct TileWorkDrawing {
             for move in scene.data.moves { draw(move) }
         }
         let text = TileText(scene: scene, tiles: tiles)
+        if let move = scene.failedMove { drawFailure(of: move) }
         for index in scene.data.shards.indices {
-            if let copying = text.copying(onShard: index) {
+            if let refusal = text.refusal(onShard: index) {
+                drawTag(refusal, .failure, onShard: index)
+            } else if let copying = text.copying(onShard: index) {
                 canvas.named(["moves"]) { drawTag(copying, .warning, onShard: index) }
             } else if let answer = answer(ofShard: index) {
                 canvas.named(["query", "queried"]) { drawTag(answer, .accent, onShard: index) }
@@ -42,6 +45,13 @@ struct TileWorkDrawing {
             canvas.rect(block.inset(-2, -2), .solid, .card, radius: 6, key: "edge")
             canvas.rect(block, .solid, .warning, key: "block")
         }
+    }
+
+    /// An arrow that ends at a cross, right of the tiles.
+    private func drawFailure(of move: ShardingSnapshot.Move) {
+        let (start, end) = (layout.shards[move.from].right.moved(-9, 0), layout.shards[move.to].right.moved(-9, 0))
+        canvas.arrow(start, end.toward(start, distance: 10), .failure, .dashed)
+        canvas.failureMark(at: end)
     }
 
     /// On the lower edge of the shard.
