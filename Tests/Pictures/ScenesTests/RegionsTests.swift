@@ -3,6 +3,7 @@ import CloudPlatform
 import LabSandbox
 import LabViews
 import Testing
+import Wording
 
 @testable import Scenes
 
@@ -114,6 +115,66 @@ import Testing
         #expect(scene.events(since: scene) == [])
         playground.expectUsable(scene)
         try expectGolden(scene, "regions-conflict")
+    }
+
+    @Test(arguments: [(5, true), (500, false)]) func aConflictIsDrawnInItsWindow(gapMs: Int, conflicts: Bool) throws {
+        var playground = try conflict()
+        try playground.run(
+            """
+            wait("1s"); regions.put("cart", "us-east1", "basket", ["tea"])
+            wait("\(gapMs)ms"); regions.put("cart", "us-west1", "basket", ["jam"]); wait("1s")
+            """)
+        let windowMs = try #require(try playground.run(#"regions.roundTrip("us-east1", "us-west1") / 2"#).double)
+        let scene = playground.scene(RegionsScene.self)
+        let texts = RenderedScene(scene).texts.map(\.text)
+        #expect(texts.contains("conflict window: \(Figure.span(ms: windowMs))") == conflicts)
+        #expect(texts.contains("written after 5 ms") == conflicts)
+        playground.expectUsable(scene)
+    }
+
+    private func siblings() throws -> Playground {
+        var playground = playground()
+        try playground.run(
+            """
+            regions.store({ name: "cart", \(Self.everywhere), policy: "versionVectors" })
+            const put = (region, value) =>
+              regions.put("cart", region, "basket", value, { context: regions.get("cart", region, "basket").context })
+            regions.put("cart", "us-east1", "basket", { tea: 3 }); wait("1s")
+            put("us-east1", { tea: 3, jam: 1 }); put("europe-west1", { tea: 4 })
+            """)
+        return playground
+    }
+
+    @Test func eachRegionShowsItsVersionVector() throws {
+        var playground = try siblings()
+        let counts = { (scene: RegionsScene) in RenderedScene(scene).texts.compactMap { Int($0.text) } }
+        #expect(counts(playground.scene(RegionsScene.self)).starts(with: [2, 0, 0, 1, 0, 0, 1, 0, 1]))
+        try playground.run(#"wait("1s")"#)
+        let scene = playground.scene(RegionsScene.self)
+        #expect(scene.tables[2].table.rows.map { $0[1] } == ["2, 0, 1", "2, 0, 1", "2, 0, 1"])
+        #expect(RenderedScene(scene).texts.contains { $0.text == "basket: 2 siblings" })
+        playground.expectUsable(scene)
+    }
+
+    @Test(arguments: [
+        ("{ tea: 4, jam: 1 }", "keeps every change"), ("{ tea: 3, jam: 1 }", "lacks tea 4"),
+        ("{ tea: 4 }", "lacks jam 1"), ("{ tea: 7, jam: 1 }", "made up tea 7"),
+        ("{ tea: 4, jam: NaN }", "made up jam NaN"),
+    ])
+    func aMergeIsComparedWithItsSiblings(merged: String, note: String) throws {
+        var playground = try siblings()
+        try playground.run(#"wait("1s"); put("us-east1", \#(merged)); wait("1s")"#)
+        let scene = playground.scene(RegionsScene.self, parts: ["cart", "counts"])
+        #expect(RenderedScene(scene).texts.contains { $0.text == note })
+        #expect(scene.captionIsFailure == (note != "keeps every change"))
+        #expect(!playground.scene(RegionsScene.self).captionIsFailure)
+        playground.expectUsable(scene)
+    }
+
+    @Test func aPartitionAloneIsNoFailure() throws {
+        var playground = try siblings()
+        try playground.run(#"regions.partition("us-west1"); wait("1s")"#)
+        #expect(!playground.scene(RegionsScene.self).showsFailure)
     }
 
     @Test func aGlobalBalancerTakesOutAFailedRegion() throws {

@@ -16,12 +16,16 @@ package struct RegionsScene: Scene {
     let snapshot: RegionsSnapshot
     private let focus: Focus
     private var logs: LogEnds?
+    private var vectors: VersionVectors?
 
     package static func subjects(in sandbox: Sandbox) -> [String] { sandbox.platform.regionSubjects(sandbox.cluster) }
 
     package init(_ sandbox: Sandbox, focus: Focus) {
         snapshot = sandbox.platform.regionsSnapshot(sandbox.cluster, names: focus.names)
         self.focus = focus
+        if case .stores(let stores) = snapshot.subject, let store = stores.lastWritten {
+            vectors = VersionVectors(of: store, regionNames: snapshot.regions, in: sandbox)
+        }
         guard focus.names.contains(LogEnds.part), case .replicaSet(let set) = snapshot.subject,
             let shard = sandbox.cluster.shards.last(where: { $0.name == set.name })
         else { return }
@@ -31,7 +35,7 @@ package struct RegionsScene: Scene {
     private var content: any RegionContent {
         switch snapshot.subject {
         case .replicaSet(let set): MembersByRegion(replicas: set, snapshot: snapshot, focus: focus, logs: logs)
-        case .stores(let stores): StoresByRegion(all: stores, snapshot: snapshot, planned: focus.names.first)
+        case .stores(let stores): StoresByRegion(all: stores, snapshot: snapshot, focus: focus, vectors: vectors)
         case .balancing(let balancing): BalancersByRegion(balancing: balancing, snapshot: snapshot, focus: focus)
         }
     }
@@ -45,13 +49,17 @@ package struct RegionsScene: Scene {
     }
 
     package var caption: String { snapshot.regions.isEmpty ? "Nothing spans regions yet." : content.caption }
-    package var captionIsFailure: Bool { logs?.failure != nil }
+    package var captionIsFailure: Bool {
+        logs?.failure != nil || (content as? StoresByRegion)?.merge?.isFailure == true
+    }
     package var headlines: [Headline] { snapshot.regions.isEmpty ? [] : content.headlines }
     package var level: Level? { content.level }
 
     /// `age` and `writes` choose what the headline and the time chart measure.
     package var extraParts: [String] {
-        guard case .balancing(let balancing) = snapshot.subject else { return ["age", "writes", LogEnds.part] }
+        guard case .balancing(let balancing) = snapshot.subject else {
+            return ["age", "writes", LogEnds.part, MergedCounts.part]
+        }
         return balancing.members.map(\.name)
     }
 

@@ -41,7 +41,8 @@ extension StoresByRegion {
     private func drawLeader(_ leader: RegionalStore.Leader, of store: RegionalStore, in card: Rect, on canvas: Canvas) {
         let label = "\(store.name) in \(snapshot.regions[leader.region]): \(store.text(of: leader).prefix(80))"
         canvas.part(store.name, label: label, commands: commands(store, region: leader.region)) {
-            canvas.rect(card, .outline, .rule, radius: 9, key: "box")
+            let status = status(of: leader, in: store, on: canvas)
+            canvas.rect(card, status?.ink == .failure ? .tinted : .outline, status?.ink ?? .rule, radius: 9, key: "box")
             let inner = card.inset(canvas.pick(9, narrow: 4), 0)
             guard card.height > 90 else {
                 let y: Double = card.height > 45 ? card.y + canvas.pick(16, narrow: 14) : card.centre.y
@@ -58,12 +59,23 @@ extension StoresByRegion {
             }
             let heading = store.key.map { "\(store.name) \u{B7} \($0)" } ?? store.name
             canvas.text(
-                heading, at: card.top.moved(0, canvas.pick(15, narrow: 12)), .small, anchor: .middle,
-                maxWidth: inner.width)
+                status?.text ?? heading, at: card.top.moved(0, canvas.pick(15, narrow: 12)),
+                status == nil || canvas.isNarrow ? .small : .bold, status?.ink, anchor: .middle, maxWidth: inner.width)
             drawValues(of: leader, in: store, card.inset(inner.x - card.x, canvas.pick(27, narrow: 22)), on: canvas)
-            drawPolicy(
-                of: store, leader, at: card.bottom.moved(0, canvas.pick(-14, narrow: -12)), inner.width, on: canvas)
+            let footer = card.bottom.moved(0, canvas.pick(-14, narrow: -12))
+            guard let vectors else { return drawPolicy(of: store, leader, at: footer, inner.width, on: canvas) }
+            vectors.draw(of: leader.region, in: Rect(centre: footer, inner.width, 16), on: canvas)
         }
+    }
+
+    /// What a conflict has left in a region of a store that keeps siblings.
+    private func status(
+        of leader: RegionalStore.Leader, in store: RegionalStore, on canvas: Canvas
+    ) -> (text: String, ink: Ink)? {
+        guard store.policy == .versionVectors, store.name == current?.name, let key = store.key else { return nil }
+        guard leader.values.count > 1 else { return merge.map { ($0.text, $0.isFailure ? .failure : .good) } }
+        let text = canvas.pick("\(key): ", narrow: "") + "\(leader.values.count) siblings"
+        return (text, canvas.misses("siblings") ? .failure : .warning)
     }
 
     private func drawPolicy(
@@ -89,7 +101,7 @@ extension StoresByRegion {
             let isRest = index == 2 && leader.values.count > 3
             let ink: Ink = isRest ? .dim : writer(of: value, in: store)
             canvas.rect(row, .wash, ink, radius: 6, key: "sibling-\(index)")
-            let text = isRest ? "\(leader.values.count - 2) more" : ValueText.of(value)
+            let text = isRest ? "\(leader.values.count - 2) more" : value.storedText
             canvas.text(text, at: row.centre, .bold, ink, anchor: .middle, maxWidth: row.width - 8)
         }
     }
@@ -105,7 +117,9 @@ extension StoresByRegion {
     }
 
     private func drawWrites(of region: Int, in area: Rect, on canvas: Canvas) {
-        let updates = (current?.updates ?? []).filter { $0.region == region }.suffix(Self.maxWritesPerRegion)
+        let window = current.flatMap { ConflictWindow(in: $0, links: snapshot.links) }
+        let count = Self.maxWritesPerRegion - (window?.region == region ? 1 : 0)
+        let updates = (current?.updates ?? []).filter { $0.region == region }.suffix(count)
         guard !updates.isEmpty else {
             let box = area.inset(0, 2)
             canvas.rect(box, .dashed, .rule, radius: 9)
@@ -115,25 +129,39 @@ extension StoresByRegion {
         if !canvas.isNarrow {
             canvas.text("written here", at: area.top.moved(0, 8), .small, anchor: .middle, maxWidth: area.width)
         }
-        for (row, update) in updates.enumerated() {
-            let height: Double = canvas.pick(39, narrow: 34.5)
-            let box = Rect(area.x, area.y + canvas.pick(20, narrow: 0) + Double(row) * (height + 3), area.width, height)
-            let line: Double = box.centre.y - 7.5
-            let ink: Ink = update.isLost ? .failure : update.fate == .overwritten ? .dim : .owner(region)
-            canvas.group("write-\(update.number)") {
-                canvas.rect(
-                    box, update.isLost ? .tinted : .outline, update.isLost ? .failure : .rule, radius: 8, key: "box")
-                let inner = box.inset(canvas.pick(9, narrow: 5), 0)
-                let fate = canvas.text(
-                    update.fate == .visible ? "" : update.fateText, at: Point(inner.maxX, line), .small, ink,
-                    anchor: .end, maxWidth: 60)
-                let value = canvas.text(
-                    update.text, at: Point(inner.x, line), .bold, ink, maxWidth: inner.width - fate.width - 6)
-                if update.isLost { canvas.stroke(.line(value.left.moved(-2, 1), value.right.moved(0, 1)), .failure) }
-                let time: String = canvas.pick(timeText(of: update), narrow: timeText(of: update, stamp: "stamp"))
-                canvas.text(time, at: Point(inner.x, line + 16), .small, maxWidth: inner.width)
-            }
+        let height: Double = canvas.pick(39, narrow: 34.5)
+        let boxes = (0..<Self.maxWritesPerRegion).map {
+            Rect(area.x, area.y + canvas.pick(20, narrow: 0) + Double($0) * (height + 3), area.width, height)
         }
+        for (update, box) in zip(updates, boxes) {
+            canvas.group("write-\(update.number)") { draw(update, in: box, on: canvas) }
+        }
+        if window?.region == region { window?.draw(in: boxes[count], on: canvas) }
+    }
+
+    private func draw(_ update: RegionalStore.Update, in box: Rect, on canvas: Canvas) {
+        var ink: Ink = update.fate == .overwritten ? .dim : .owner(update.region)
+        var fate = update.fate == .visible ? "" : update.fateText
+        if case .lost(let count, write: update.number)? = merge {
+            ink = .failure
+            fate = canvas.pick("\(count) is lost", narrow: "lost")
+        }
+        if update.isLost { ink = .failure }
+        canvas.rect(box, ink == .failure ? .tinted : .outline, ink == .failure ? ink : .rule, radius: 8, key: "box")
+        let inner = box.inset(canvas.pick(9, narrow: 5), 0)
+        let upper = inner.left.moved(0, -7.5)
+        let lower = inner.left.moved(0, 8.5)
+        // A store with siblings ignores the time of a write.
+        guard vectors == nil else {
+            canvas.text(update.text, at: upper, .bold, ink, maxWidth: inner.width)
+            canvas.text(fate.isEmpty ? update.fateText : fate, at: lower, .small, ink, maxWidth: inner.width)
+            return
+        }
+        let label = canvas.text(fate, at: Point(inner.maxX, upper.y), .small, ink, anchor: .end, maxWidth: 60)
+        let value = canvas.text(update.text, at: upper, .bold, ink, maxWidth: inner.width - label.width - 6)
+        if update.isLost { canvas.stroke(.line(value.left.moved(-2, 1), value.right.moved(0, 1)), .failure) }
+        let time: String = canvas.pick(timeText(of: update), narrow: timeText(of: update, stamp: "stamp"))
+        canvas.text(time, at: lower, .small, maxWidth: inner.width)
     }
 
     private func commands(_ store: RegionalStore, region: Int) -> [SceneCommand] {

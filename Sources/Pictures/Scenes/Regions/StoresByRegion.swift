@@ -7,17 +7,19 @@ import Wording
 struct StoresByRegion: RegionContent {
     let all: [RegionalStore]
     let snapshot: RegionsSnapshot
-    /// The name of the store that the step is going to create.
-    let planned: String?
+    let focus: Focus
+    /// Those of the current store.
+    let vectors: VersionVectors?
 
     static let maxStores = 3
 
     let hasArcs = true
 
-    /// The store that was written last.
-    var current: RegionalStore? {
-        all.last { $0.updates.last?.seconds == all.compactMap(\.updates.last?.seconds).max() }
-    }
+    /// The name of the store that the step is going to create.
+    var planned: String? { focus.names.first }
+    var merge: MergedCounts? { focus.names.contains(MergedCounts.part) ? current.flatMap(MergedCounts.init) : nil }
+
+    var current: RegionalStore? { all.lastWritten }
 
     var stores: [RegionalStore] {
         let others = all.filter { $0.name != current?.name }.suffix(Self.maxStores - 1).map(\.name)
@@ -38,6 +40,7 @@ struct StoresByRegion: RegionContent {
     var caption: String {
         guard let current else { return "Each region will accept writes and send them to the others." }
         guard let key = current.key else { return "Nothing has been written to \(current.name) yet." }
+        if let merge { return "The merge of \(key) \(merge.text)." }
         guard current.leadersAgree else {
             let reason = isCut ? "a link is cut" : "a write has not reached them all"
             return "The regions disagree about \(key), because \(reason)."
@@ -56,13 +59,15 @@ struct StoresByRegion: RegionContent {
             String(lost.count), "Acknowledged writes lost", isFailure: !lost.isEmpty,
             measure: "lost")
         guard let current, let key = current.key else { return [losses] }
-        if siblings > 1, current.leadersAgree { return [losses, Headline(String(siblings), "Siblings of \(key)")] }
+        if siblings > 1, current.leadersAgree {
+            return [losses, Headline(String(siblings), "Siblings of \(key)", measure: "siblings")]
+        }
         let texts: [String] = current.leaders.map(current.text)
         let agreeing: Int = texts.map { text in texts.count { $0 == text } }.max() ?? 0
         return [losses, Headline("\(agreeing) of \(current.leaders.count)", "Regions that agree")]
     }
 
-    var level: Level? { Level("Versions of the key (1: all regions agree)", Double(versions), isFailing: isCut) }
+    var level: Level? { Level("Versions of the key (1: all regions agree)", Double(versions)) }
 
     var tables: [SceneTable] {
         let values: [[String]] = all.flatMap { store in
@@ -73,9 +78,13 @@ struct StoresByRegion: RegionContent {
         let writes: [[String]] = (current?.updates ?? []).map { update in
             [update.text, snapshot.regions[update.region], timeText(of: update), update.fateText]
         }
+        let seen: [[String]] = (current?.leaders ?? []).compactMap { leader in
+            vectors.map { [snapshot.regions[leader.region], $0.text(of: leader.region)] }
+        }
         return [
             SceneTable("Values", columns: ["Store", "Region", "Key", "Value", "Clock"], rows: values),
             SceneTable("Latest writes", columns: ["Write", "Region", "Time", "Outcome"], rows: writes),
+            SceneTable("Version vectors", columns: ["Region", "Writes seen from each region"], rows: seen),
         ]
     }
 
@@ -132,10 +141,14 @@ struct StoresByRegion: RegionContent {
     }
 }
 
+extension [RegionalStore] {
+    var lastWritten: RegionalStore? { last { $0.updates.last?.seconds == compactMap(\.updates.last?.seconds).max() } }
+}
+
 extension RegionalStore {
     func text(of leader: Leader) -> String {
         guard !leader.values.isEmpty else { return "\u{2013}" }
-        let texts: [String] = leader.values.prefix(8).map(ValueText.of)
+        let texts: [String] = leader.values.prefix(8).map(\.storedText)
         return policy == .set ? Set(texts).sorted().joined(separator: ", ") : texts.joined(separator: " | ")
     }
 
@@ -147,6 +160,14 @@ extension RegionalStore {
         case .versionVectors: "version vectors"
         case .counter, .set: policy.rawValue
         }
+    }
+}
+
+extension BSONValue {
+    /// A document is written as "milk 1, jam 2", since its JSON would not fit a region's box.
+    var storedText: String {
+        guard let document, !document.isEmpty else { return ValueText.of(self) }
+        return document.map { "\($0.key) \(ValueText.of($0.value))" }.joined(separator: ", ")
     }
 }
 
@@ -164,7 +185,7 @@ extension RegionalStore.Update {
     var fateText: String { isLost ? "lost" : fate == .overwritten ? "replaced" : "kept" }
 
     var text: String {
-        let shown = ValueText.of(value)
+        let shown = value.storedText
         switch kind {
         case .put: return shown
         case .increment: return shown.hasPrefix("-") ? shown : "+" + shown
