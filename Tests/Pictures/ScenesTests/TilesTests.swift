@@ -150,8 +150,8 @@ struct TilesTests {
             wait("1m")
             """)
         let failed = scene(playground)
-        #expect(failed.caption == "A chunk could not move from shard-02 to shard-01.")
-        #expect(RenderedScene(failed).texts.contains { $0.text == "refused the chunk: duplicate key" })
+        #expect(failed.caption.hasSuffix("A move from shard-02 to shard-01 has failed."))
+        #expect(RenderedScene(failed).texts.contains { $0.text == "could not take the chunk" })
         playground.expectUsable(failed)
     }
 

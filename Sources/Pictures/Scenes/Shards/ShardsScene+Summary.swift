@@ -10,12 +10,12 @@ extension ShardsScene {
             return atlas == nil
                 ? "There is no cluster yet." : "Atlas is creating the cluster, which takes a few minutes."
         }
-        let duplicates = tileText?.duplicates ?? ""
+        let marks = tileText.map { $0.failedMove + $0.duplicates } ?? ""
         if let marked = tileText?.markedValue { return marked }
-        if let news = trouble ?? request ?? work?.overload { return news + duplicates }
+        if let news = trouble ?? request ?? work?.overload { return news + marks }
         let state =
             tileText?.balance ?? workload ?? movement ?? busiestShard ?? zoneSummary ?? tileText?.distribution ?? rest
-        return state + duplicates
+        return state + marks
     }
 
     package var captionIsFailure: Bool {
@@ -119,9 +119,6 @@ extension ShardsScene {
         }
         if data.moves.count > 1 { return "\(data.moves.count) chunks are moving between different pairs of shards." }
         if let move = data.moves.first { return sentence(for: move) }
-        if tiles != nil, let move = failedMove {
-            return "A chunk could not move from \(data.shards[move.from].name) to \(data.shards[move.to].name)."
-        }
         if data.hasJustMoved, tiles == nil, let move = data.lastMove, move.error == nil {
             return "A chunk has just moved from \(data.shards[move.from].name) to \(data.shards[move.to].name)."
         }

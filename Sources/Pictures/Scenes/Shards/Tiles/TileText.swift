@@ -99,6 +99,11 @@ struct TileText {
         return documents.joined(separator: " ") + String(repeating: "[]", count: group.blocks)
     }
 
+    /// It begins with a space, or is empty.
+    var failedMove: String {
+        scene.failedMove.map { " A move from \(shards[$0.from].name) to \(shards[$0.to].name) has failed." } ?? ""
+    }
+
     /// Explains the marks on tiles. It begins with a space, or is empty.
     var duplicates: String {
         guard scene.options.contains(.duplicates) else { return "" }
@@ -142,11 +147,7 @@ struct TileText {
         return parts.joined(separator: "  ")
     }
 
-    /// Says so if the shard has refused the last chunk.
-    func refusal(onShard index: Int) -> String? {
-        guard let move = scene.failedMove, move.to == index else { return nil }
-        return move.error == "DuplicateKey" ? "refused the chunk: duplicate key" : "the chunk did not arrive"
-    }
+    func refusal(onShard index: Int) -> String? { scene.failedMove?.to == index ? "could not take the chunk" : nil }
 
     /// What a migration costs a shard at either end of it. The CPU is an average, so it stays high for a moment.
     func copying(onShard index: Int) -> String? {

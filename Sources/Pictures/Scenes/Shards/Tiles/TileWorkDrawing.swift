@@ -49,7 +49,8 @@ struct TileWorkDrawing {
 
     /// An arrow that ends at a cross, right of the tiles.
     private func drawFailure(of move: ShardingSnapshot.Move) {
-        let (start, end) = (layout.shards[move.from].right.moved(-9, 0), layout.shards[move.to].right.moved(-9, 0))
+        let (source, end) = (layout.shards[move.from], layout.shards[move.to].right.moved(-9, 0))
+        let start = Point(end.x, move.from < move.to ? source.maxY : source.y)
         canvas.arrow(start, end.toward(start, distance: 10), .failure, .dashed)
         canvas.failureMark(at: end)
     }
