@@ -36,6 +36,13 @@ import Wording
 
     private func texts(_ scene: BalancersScene) -> [String] { RenderedScene(scene).texts.map(\.text) }
 
+    @Test func measuresAmongThePartsHideNoServer() throws {
+        let playground = try shop()
+        let scene = playground.scene(BalancersScene.self, parts: ["success", "hits"])
+        #expect(scene.servers.count == 4)
+        #expect(scene.planned == [])
+    }
+
     @Test func aHangingServer() throws {
         var playground = try shop(check: "{ interval: \"2s\" }")
         try playground.run(#"traffic.slow("web-3", 10000); traffic.add("web"); wait("4s")"#)

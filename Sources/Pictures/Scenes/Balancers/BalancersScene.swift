@@ -19,10 +19,11 @@ package struct BalancersScene: Scene {
     package init(_ sandbox: Sandbox, focus: Focus) {
         let missing: [String] = focus.missing(from: Self.subjects(in: sandbox))
         let figure: String? = missing.first(where: TrafficSnapshot.figures.contains)
-        traffic = sandbox.platform.trafficSnapshot(
-            of: focus.names.filter { $0 != figure }, figure: figure, since: focus.since)
         // The overview of a check's requests gets the measures of their chart as parts.
-        planned = Array(missing.filter { $0 != figure && MapMeasure(rawValue: $0) == nil }.prefix(3))
+        let measures: [String] = missing.filter { $0 == figure || MapMeasure(rawValue: $0) != nil }
+        traffic = sandbox.platform.trafficSnapshot(
+            of: focus.names.filter { !measures.contains($0) }, figure: figure, since: focus.since)
+        planned = Array(missing.filter { !measures.contains($0) }.prefix(3))
     }
 
     package var extraParts: [String] { TrafficSnapshot.figures }
