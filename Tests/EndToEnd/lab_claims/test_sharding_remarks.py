@@ -28,9 +28,9 @@ def play(program):
 @pytest.mark.parametrize(
     ("zones", "remark"),
     [
-        (FROM_THE_START, "such as Brazil (BR), China (CN), Egypt (EG), India (IN)."),
+        pytest.param(FROM_THE_START, "such as Brazil (BR), China (CN), Egypt (EG), India (IN).", marks=pytest.mark.slow),
         ('pin("DE", "EZ"); pin("FR", "FR")', "such as Egypt (EG)."),
-        ('pin("DE", "DE"); pin("FR", "FR")', None),
+        pytest.param('pin("DE", "DE"); pin("FR", "FR")', None, marks=pytest.mark.slow),
     ],
     ids=["from MinKey", "two wide ranges", "each country"],
 )

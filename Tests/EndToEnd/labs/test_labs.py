@@ -11,6 +11,10 @@ from support.slow import slow_except
 # `shardlab test` only warns of this.
 UNACCEPTED_RISK = re.compile(r'^.*: risk ".*', re.MULTILINE)
 TIMEOUT_FOR_MANY_SEEDS = 25 * 60
+# Each case of these labs takes as long as another lab, so the gate tests only this one.
+INCIDENTS = {
+    "on-call/checkout": "retry-storm", "on-call/full-disk": "jumbo-chunks", "on-call/slow-queries": "new-filter",
+    "on-call/slow-writes": "rising-keys"}
 
 
 @pytest.fixture(scope="module")
@@ -29,11 +33,12 @@ def unaccepted_risks(program, lab, *options):
 
 
 @pytest.mark.parametrize("lab", LAB_IDS)
-def test_lab(checkout, lab):
-    assert unaccepted_risks(checkout, lab) == []
+def test_lab(checkout, sample, lab):
+    one_case = ["--case", INCIDENTS[lab]] if lab in INCIDENTS else []
+    assert unaccepted_risks(checkout, lab, *sample(one_case, [])) == []
 
 
-@pytest.mark.parametrize("lab", slow_except(LAB_IDS, ["mongodb/documents", "elastic/multi-region"]))
+@pytest.mark.parametrize("lab", slow_except(LAB_IDS, ["mongodb/documents"]))
 def test_strictly(checkout, lab):
     assert unaccepted_risks(checkout, lab, "--strict") == []
 

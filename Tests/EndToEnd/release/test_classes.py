@@ -54,12 +54,15 @@ OPTIONAL_FILES = {
 
 
 def level(test, version, database, oldest):
-    """The gate has all cases of the oldest release, which needs every migration, and all data of the others."""
+    """The gate has all cases of the oldest release, which needs every migration, and all data of the others.
+
+    Replays take most of the time, and submitting a store would repeat those of its released submissions.
+    """
     if version == oldest:
         return ()
-    if test in (test_unfinished_attempts_continue, test_stored_work_is_submitted_and_verified_with_the_same_points):
+    if test in (test_unfinished_attempts_continue, test_verify_and_class_report_the_grades):
         is_in_gate = version in FINAL and database == "sqlite"
-    elif test is test_only_commands_that_write_migrate:
+    elif test in (test_only_commands_that_write_migrate, test_stored_work_is_submitted_and_verified_with_the_same_points):
         is_in_gate = version == VERSIONS[-1]
     else:
         is_in_gate = database == "sqlite" or test in (

@@ -8,6 +8,7 @@ import html
 import json
 import sqlite3
 from contextlib import closing
+from itertools import product
 
 import pytest
 from support.server import Server
@@ -95,9 +96,9 @@ def points(program, *store):
     return row["points"]
 
 
-@pytest.mark.parametrize("case", CASES)
-@pytest.mark.parametrize("database", ["sqlite", "postgres"])
-@pytest.mark.parametrize("place", ["terminal", "browser"])
+@pytest.mark.parametrize(("case", "database", "place"), [
+    pytest.param(case, *setting, marks=() if case == "pass" or setting == ("sqlite", "terminal") else pytest.mark.slow)
+    for case in CASES for setting in product(["sqlite", "postgres"], ["terminal", "browser"])])
 def test_an_attempt_opens_keeps_its_points_and_can_be_finished(program, request, case, database, place):
     lines, edit, recorded, rest, final = CASES[case]
     record(program, lines, edit)

@@ -20,6 +20,7 @@ def leftovers(postgres, url, tmp_path):
     return lambda: [*postgres.query(url, SCHEMAS), *tmp_path.glob("tmp/shardlab-bench-*")]
 
 
+@pytest.mark.slow
 def test_existing_data_is_unchanged(program, postgres, url, env, leftovers):
     program.solve("Ann", env=env)
     before = program.output("learners", "export", "Ann", env=env)

@@ -129,6 +129,7 @@ def test_killed_copy_can_be_repeated(program, start, postgres, url):
     assert os.listdir(program.folder / "backup") == ["progress.sqlite"]
 
 
+@pytest.mark.slow
 def test_large_rows_need_little_memory(program, url):
     program.solve("Ada", "--data-dir", "data")
     with database_in(program.folder / "data") as database:

@@ -81,7 +81,7 @@ struct LabCopyTests {
         #expect(!FileManager.default.fileExists(atPath: folder.path))
     }
 
-    @Test(arguments: sampled(every: 23, of: LabsFolder.bundled.ids()))
+    @Test(arguments: sampled(["mongodb/documents"], full: LabsFolder.bundled.ids()))
     func aCopyOfABundledLabPassesLintAndTest(_ id: String) throws {
         try copy(id)
         #expect(try LintPaths.diagnostics([], in: library).map(\.rendered) == [])

@@ -20,7 +20,7 @@ FOLDERS = [
     "crud/unified", "sessions", "transactions", "transactions-convenient-api", "collection_management",
     "index_management", "retryable_writes", "retryable_reads", "run_command", "read_write_concern",
 ]  # fmt: skip
-SAMPLE = 40
+SAMPLE = 15
 KNOWN = json.loads(Path(__file__).with_name("known-failures.json").read_text())
 
 if not TESTS.exists():

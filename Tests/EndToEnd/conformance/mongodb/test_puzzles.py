@@ -9,10 +9,12 @@ import yaml
 from support.hosts import HostShell
 from support.mongodb import RealCluster, connect
 from support.paths import ROOT
+from support.slow import slow_except
 
 MAX_ENTRIES = 8
 _, FRONT_MATTER, BODY = (ROOT / "labs/puzzles/one-index.md").read_text().split("---\n", 2)
 SETTINGS = yaml.safe_load(FRONT_MATTER)
+CASES = [case["id"] for case in SETTINGS["cases"]]
 TESTS = (ROOT / "labs/puzzles/one-index.test.md").read_text()
 
 
@@ -60,7 +62,7 @@ def passes_in_sandbox(program, arguments, answer):
     return all(verdict["holds"] for verdict in verdicts)
 
 
-@pytest.mark.parametrize("case", [case["id"] for case in SETTINGS["cases"]])
+@pytest.mark.parametrize("case", slow_except(CASES, CASES[:1]))
 def test_verdicts_agree_with_mongodb(program, real, rng, case):
     values = {name: draw(variable, rng) for name, variable in SETTINGS["variables"].items()}
     body, tests = (string.Template(text).safe_substitute(values) for text in (BODY, TESTS))

@@ -10,13 +10,14 @@ from pathlib import Path
 import pytest
 from support.mongodb import FAST_SELECTION, PASSWORD, RealCluster
 from support.sandbox import Sandbox
+from support.slow import slow_except
 
 from .answers import comparable_pair, differences
 from .generator import generate
 from .player import Player
 from .scenario import SHARD_NAMES, Scenario
 
-FILES = sorted(Path(__file__).with_name("scenarios").glob("*.cases"))
+FILES = {file.stem: file for file in sorted(Path(__file__).with_name("scenarios").glob("*.cases"))}
 MIN_AGREEMENT = 0.99
 
 
@@ -80,14 +81,10 @@ def compare(scenario, server, sandbox):
     return counts
 
 
-def case(file):
-    scenario = Scenario(file.stem, file.read_text())
-    return pytest.param(scenario, id=scenario.name, marks=[pytest.mark.slow] if scenario.is_exclusive else [])
-
-
 @pytest.mark.timeout(900)
-@pytest.mark.parametrize("scenario", list(map(case, FILES)))
-def test_file(program, server_answers, scenario):
+@pytest.mark.parametrize("name", slow_except(FILES, ["explain", "pipelines", "targeting", "writes"]))
+def test_file(program, server_answers, name):
+    scenario = Scenario(name, FILES[name].read_text())
     counts = compare(scenario, server_answers(scenario), play_on_sandbox(scenario, program))
     assert counts["different"] == 0
 
