@@ -221,8 +221,8 @@ def test_ordering_shards_in_the_load_test(browser, site):
     person = browser.person(site.address, name="Ada")
     person.open("/labs/scale-out/execute")
     person.type(":try first=40 second=45")
-    for name, settings in ("first", "first=20 second=45"), ("second", "first=20 second=25"):
-        end = hold(person, name, -20, 0)
+    for name, settings in ("first", "first=15 second=45"), ("second", "first=15 second=20"):
+        end = hold(person, name, -25, 0)
         person.page.mouse.up()
         expect(person.page.locator("#controls[data-shown]")).to_have_attribute("data-settings", f":try {settings}")
         person.wait()

@@ -16,8 +16,8 @@ struct LabsLintTests {
     @Test func theScaleOutLabsHaveTheirStepsMinutesAndPoints() throws {
         let library = try Library.load(root: Self.root)
         let expected: [(name: String, minutes: [Int], points: [Int])] = [
-            ("overview", [8, 10, 7], [5, 10, 10]), ("setup", [7, 7, 8], [10, 15, 15]),
-            ("execute", [13, 7, 8], [12, 18, 15]),
+            ("overview", [8, 10, 7], [5, 10, 10]), ("setup", [5, 7, 8], [10, 15, 15]),
+            ("execute", [10, 4, 8], [12, 18, 15]),
         ]
         for (name, minutes, points) in expected {
             let found = library.labs.compactMap(\.lab).first { $0.id == "scale-out/\(name)" }
