@@ -171,6 +171,7 @@ import Wording
         playground.expectUsable(scene)
     }
 
+    /// Otherwise a failed check would stop during the partition, before the conflict.
     @Test func aPartitionAloneIsNoFailure() throws {
         var playground = try siblings()
         try playground.run(#"regions.partition("us-west1"); wait("1s")"#)

@@ -31,12 +31,6 @@ struct StoresByRegion: RegionContent {
     private var siblings: Int { current?.policy == .versionVectors ? current?.leaders.first?.values.count ?? 0 : 0 }
     private var isCut: Bool { snapshot.links.contains(where: \.isCut) }
 
-    /// How many different values the regions show.
-    private var versions: Int {
-        guard let current, current.key != nil else { return 0 }
-        return Set(current.leaders.map { current.text(of: $0) }).count
-    }
-
     var caption: String {
         guard let current else { return "Each region will accept writes and send them to the others." }
         guard let key = current.key else { return "Nothing has been written to \(current.name) yet." }
@@ -67,7 +61,8 @@ struct StoresByRegion: RegionContent {
         return [losses, Headline("\(agreeing) of \(current.leaders.count)", "Regions that agree")]
     }
 
-    var level: Level? { Level("Versions of the key (1: all regions agree)", Double(versions)) }
+    /// Conflicts take milliseconds, which a chart over seconds cannot show.
+    var level: Level? { nil }
 
     var tables: [SceneTable] {
         let values: [[String]] = all.flatMap { store in

@@ -30,7 +30,8 @@ struct ReplicaCard {
         } else if let member = view.memberAtRisk, let count = member.log?.atRisk {
             let copies = view.group.members.count { $0.log?.atRisk ?? 0 > 0 }
             let holders = copies > 1 ? "\(copies) of \(view.group.members.count) members have" : "\(member.name) has"
-            let reason = "Acknowledged, but only \(holders) \(count == 1 ? "it" : "them")."
+            let soFar = view.primary?.isCutOff == true ? " so far" : ""
+            let reason = "Acknowledged\(soFar), but only \(holders) \(count == 1 ? "it" : "them")."
             say("\(countedWrites(count)) at risk", riskInk, reason)
         } else if let documents = view.documents, documents.isCompared, view.primary != nil, view.lostWrites == 0 {
             describe(documents)

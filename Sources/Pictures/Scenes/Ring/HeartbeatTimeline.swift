@@ -267,6 +267,8 @@ struct HeartbeatTimeline: NodeRows, Sendable, Equatable {
         canvas.text(
             member.name, at: lane.left.moved(-7, -2), .bold, member.ink, anchor: .end,
             maxWidth: canvas.pick(36, narrow: 23))
+        let role = role(of: member)
+        if let role, !member.isLeaving { canvas.rect(row.inset(-2, 2), .wash, role.ink, radius: 5) }
         let silences = silences(of: member)
         var ticks = Path()
         let firstBeat = member.isJoining ? now + 1 : joinTimes[member.name] ?? start
@@ -279,8 +281,7 @@ struct HeartbeatTimeline: NodeRows, Sendable, Equatable {
         }
         let pitch = x(start + StoreSnapshot.heartbeatSeconds) - x(start)
         canvas.stroke(ticks, member.ink, width: min(canvas.pick(2, narrow: 1.2), pitch / 4))
-        if let role = role(of: member) {
-            if !member.isLeaving { canvas.rect(row.inset(-2, 2), .wash, role.ink, radius: 5) }
+        if let role {
             let point = Point(lane.maxX - 2, lane.y - canvas.pick(8.5, narrow: 7))
             canvas.textIfFree(role.text, at: point, .bold, role.ink, anchor: .end)
         }
