@@ -36,11 +36,10 @@ struct PoolCard {
         rows = zip(shown, area.rows(shown.count, gap: 4)).map { ($0, $1) }
     }
 
-    func draw(on canvas: Canvas, goalSize: Int?) {
+    func draw(on canvas: Canvas, goalSize: Int?, isOversized: Bool) {
         let inUse = client.pools.reduce(0) { $0 + $1.inUse }
         var detail = client.pools.count == 1 ? "\(inUse) of \(client.capacity) in use" : "\(client.capacity) per server"
         if client.pools.count > rows.count { detail = "\(client.pools.count - rows.count) more servers" }
-        let isOversized: Bool = canvas.misses("surplus")
         if let goalSize { detail = "size \(client.maxPoolSize), goal \(goalSize)" }
         let label = "\(client.name), \(detail), \(client.waiting) waiting"
         let short: String =
@@ -58,11 +57,13 @@ struct PoolCard {
                 canvas.pick(detail, narrow: short), at: Point(box.maxX - 11, box.y + 14), .small,
                 goalSize == nil ? .dim : .accent, anchor: .end,
                 maxWidth: detailWidth, key: "detail")
-            for (pool, area) in rows { canvas.group(pool.host) { drawSlots(of: pool, in: area, on: canvas) } }
+            for (pool, area) in rows {
+                canvas.group(pool.host) { drawSlots(of: pool, in: area, isOversized: isOversized, on: canvas) }
+            }
         }
     }
 
-    private func drawSlots(of pool: PoolsSnapshot.Pool, in area: Rect, on canvas: Canvas) {
+    private func drawSlots(of pool: PoolsSnapshot.Pool, in area: Rect, isOversized: Bool, on canvas: Canvas) {
         let count = client.capacity
         let pitches: [Double] = [27, 22, 18, 14.5, 12, 11, 9]
         guard count <= Self.maxSlots,
@@ -81,7 +82,7 @@ struct PoolCard {
         for index in 0..<count {
             let corner = Point(grid.x + Double(index % perLine) * pitch, grid.y + Double(index / perLine) * pitch)
             let slot = Rect(corner.x, corner.y, pitch, pitch).inset(margin, margin)
-            let style = Style(pool.slots.dropFirst(index).first, isOversized: canvas.misses("surplus"))
+            let style = Style(pool.slots.dropFirst(index).first, isOversized: isOversized)
             guard count > Self.maxRoundedSlots else {
                 canvas.rect(slot, style.fill, style.ink, radius: pitch / 6, key: "\(index)")
                 continue

@@ -15,10 +15,12 @@ struct PoolsDrawing {
     private let servers: [(server: PoolsSnapshot.Server, box: Rect)]
 
     private var bendEnd: Double { canvas.pick(140, narrow: 24) }
+    /// Without a load, every connection would be spare.
+    private var isOversized: Bool { canvas.misses("surplus") && scene.isRunning }
 
     private static func loadBoxes(_ count: Int, on canvas: Canvas) -> [Rect] {
         canvas.pick(
-            Rect(0, 34, 104, 194).rows(count, gap: 20, maxHeight: 60),
+            Rect(0, 34, 104, 194).rows(count, gap: 20, maxHeight: 52),
             narrow: Rect(0, 0, count > 1 ? 240 : 116, 34).columns(count, gap: 4))
     }
 
@@ -60,7 +62,7 @@ struct PoolsDrawing {
         if loads.isEmpty { drawMissingLoad() }
         for card in cards {
             let wanted = target?.pools.clients.first { $0.name == card.client.name }?.maxPoolSize
-            card.draw(on: canvas, goalSize: wanted == card.client.maxPoolSize ? nil : wanted)
+            card.draw(on: canvas, goalSize: wanted == card.client.maxPoolSize ? nil : wanted, isOversized: isOversized)
         }
         for (name, box) in outlines { drawOutline(name, in: box) }
         for (server, box) in servers { draw(server, in: box) }
@@ -81,22 +83,24 @@ struct PoolsDrawing {
         let outcome = load.isRunning ? load.detail : "\(Figure.whole(load.answered)) done"
         let detail = load.failed > 0 ? "\(Figure.whole(load.failed)) failed" : outcome
         let fits = TextStyle.bold.width(of: load.name) <= box.width - 10
-        let width: Double = box.width - canvas.pick(10, narrow: 4)
-        var goal: SceneGoal? = canvas.isGraded(load.kind) ? canvas.goal(for: load.kind) : nil
-        if load.failed > 0, !canvas.misses(load.kind) { goal = nil }
-        let hasLimit: Bool = goal != nil && box.height >= 50
+        let isUnique = loads.count { $0.load.kind == load.kind } == 1
+        let goal: SceneGoal? = goal(of: load)
         var detailInk: Ink = load.failed > 0 ? .failure : .dim
         if let goal { detailInk = goal.isMet ? .good : .failure }
         canvas.part("load-" + load.name, name: load.name, label: label, ink: ink, commands: commands) {
             canvas.rect(box, .tinted, ink, radius: 9, key: "box")
             canvas.labels(
-                fits && goal == nil ? load.name : load.kind, goal?.figure ?? detail,
-                at: box.centre.moved(0, hasLimit ? -7.5 : 0), detailInk: detailInk, anchor: .middle, maxWidth: width)
-            guard let goal else { return }
-            if !goal.isMet { canvas.failureMark(at: Point(box.maxX - 7, box.y + 7), radius: 7) }
-            guard hasLimit else { return }
-            canvas.text(goal.limitText, at: box.centre.moved(0, 16), .small, anchor: .middle, maxWidth: width)
+                fits && !isUnique ? load.name : load.kind, goal?.figure ?? detail, at: box.centre, detailInk: detailInk,
+                anchor: .middle, maxWidth: box.width - canvas.pick(10, narrow: 4))
+            if detailInk == .failure { canvas.failureMark(at: Point(box.maxX - 7, box.y + 7), radius: 7) }
         }
+    }
+
+    /// The quantity that marks a load. One that is met is left out while the load is in trouble.
+    private func goal(of load: PoolsSnapshot.Load) -> SceneGoal? {
+        guard let goal = canvas.goal(for: load.kind), goal.figure != nil else { return nil }
+        let hasNoServer = scene.pools.clients.contains { load.clients.contains($0.name) && $0.selecting > 0 }
+        return goal.isMet && (load.failed > 0 || hasNoServer) ? nil : goal
     }
 
     private func drawMissingLoad() {
@@ -245,7 +249,7 @@ struct PoolsDrawing {
             LegendKey(symbols: inks.map { .cell(.solid, $0) }, words: "in use"),
             LegendKey(symbol: .cell(.outline, .dim), words: "idle"),
             LegendKey(symbol: .cell(.hatched, .dim), words: "opening"),
-            canvas.misses("surplus")
+            isOversized
                 ? LegendKey(symbol: .cell(.tinted, .failure), words: "spare")
                 : LegendKey(symbol: .cell(.wash, .dim), words: "not opened"),
             LegendKey(symbols: inks.map { .dot(RequestDot(ink: $0)) }, words: "waiting"),

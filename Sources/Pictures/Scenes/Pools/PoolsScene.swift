@@ -23,7 +23,7 @@ package struct PoolsScene: Scene {
         let pools = sandbox.platform.poolsSnapshot(
             of: focus.names.filter { $0 != work?.part }, cluster: sandbox.cluster)
         self.pools = pools
-        extraParts = work.map { [$0.part] } ?? []
+        extraParts = ["surplus", "backlog"] + [work?.part].compactMap(\.self)
         planned = Array(focus.missing(from: Self.subjects(in: sandbox) + extraParts).prefix(3 - pools.clients.count))
         cores = work.flatMap { CorePanel(pools, workMs: $0.value, cluster: sandbox.cluster) }
     }
@@ -42,6 +42,7 @@ package struct PoolsScene: Scene {
 
     var waiting: Int { pools.clients.reduce(0) { $0 + $1.waiting } }
     var staleReads: Int { pools.servers.reduce(0) { $0 + $1.staleReads } }
+    var throughput: Double { pools.loads.reduce(0) { $0 + $1.throughput } }
     var isRunning: Bool { pools.loads.contains(where: \.isRunning) }
 
     package var headlines: [Headline] {
@@ -53,7 +54,6 @@ package struct PoolsScene: Scene {
         if isRunning {
             headlines.append(Headline(Figure.whole(waiting), "Waiting requests", measure: "waiting"))
         }
-        let throughput = pools.loads.reduce(0) { $0 + $1.throughput }
         headlines.append(Headline(Figure.compact(throughput.rounded()), "Requests per second", measure: "throughput"))
         return Array(headlines.prefix(2))
     }
@@ -62,6 +62,11 @@ package struct PoolsScene: Scene {
         Level(
             "Waiting requests", Double(waiting), isFailing: pools.loads.contains(where: \.isFailing), measure: "waiting"
         )
+    }
+
+    package func level(of measure: String) -> Level? {
+        guard measure == "throughput", isRunning else { return nil }
+        return Level("Throughput", throughput, unit: "req/s", measure: measure)
     }
 
     package var tables: [SceneTable] {

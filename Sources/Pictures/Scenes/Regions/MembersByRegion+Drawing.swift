@@ -7,6 +7,12 @@ extension MembersByRegion {
 
     private var logHeight: Double { logs == nil ? 0 : 34 }
 
+    /// A task grades the reads of the slowest region.
+    private func readText(ms: Double, on canvas: Canvas) -> String? {
+        let own = Figure.span(ms: ms)
+        return ms == slowestReadMs ? canvas.figure(own, of: "latency", value: ms) : own
+    }
+
     func draw(on canvas: Canvas, _ map: RegionMap, target: RegionsSnapshot?) {
         var seats: [Int: Rect] = [:]
         for region in map.shown {
@@ -149,7 +155,7 @@ extension MembersByRegion {
             }
             let waits = client.isRunning && primary == nil
             let rows: [(String, Ink, String?)] = [
-                ("reads", .accent, client.readMs.map(Figure.span(ms:))),
+                ("reads", .accent, client.readMs.flatMap { readText(ms: $0, on: canvas) }),
                 (
                     "writes", .text,
                     waits ? canvas.pick("no primary", narrow: "wait") : client.writeMs.map(Figure.span(ms:))

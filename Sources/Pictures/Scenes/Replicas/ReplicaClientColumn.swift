@@ -98,7 +98,8 @@ struct ReplicaClientColumn {
         case .stale: return ("stale reads", .failure)
         case .failing, .served, .ended:
             var count = client.failed > 0 ? Figure.grouped(Double(client.failed)) : "none"
-            if client.failed > 0, client.failed == view.failed {
+            // A task counts the failures of the only client that has any, or else a database's failed writes.
+            if client.failed > 0, client.failed == view.failed || view.isDatabase && client.writes > 0 {
                 count = canvas.figure(count, of: "failed", value: Double(client.failed)) ?? "some"
             }
             return ("\(count) failed", client.failed > 0 && client.status != .served ? .failure : .dim)

@@ -18,15 +18,22 @@ struct SentinelBadges {
         for host in hosts {
             guard let seat = circle.seat(of: host) else { continue }
             let isRunning: Bool = running.contains(host)
-            let centre: Point = seat.onCircle(radius: circle.radius + canvas.pick(4, narrow: 2), turn: 0.875)
+            let ink: Ink = isRunning ? .good : .failure
+            let (text, box) = label(at: seat, isFirst: host == view.shown.first, on: canvas)
             canvas.group("sentinel-\(host)") {
-                let box = Rect(centre.x - canvas.pick(54, narrow: 8), centre.y - 9, canvas.pick(62, narrow: 16), 18)
-                canvas.rect(box, .tinted, isRunning ? .good : .failure, radius: 9, key: "box")
-                canvas.text(
-                    canvas.pick("Sentinel", narrow: "S"), at: box.centre, .small, isRunning ? .good : .failure,
-                    anchor: .middle, maxWidth: box.width)
-                if !isRunning { canvas.stroke(.line(box.left, box.right), .failure) }
+                canvas.rect(box, .tinted, ink, radius: 9, key: "box")
+                canvas.text(text, at: box.centre, .small, ink, anchor: .middle, maxWidth: box.width)
+                if !isRunning { canvas.stroke(.line(box.left, box.right), ink) }
             }
         }
+    }
+
+    /// Of three members, the first has room above it, and the others to their right.
+    private func label(at seat: Point, isFirst: Bool, on canvas: Canvas) -> (text: String, box: Rect) {
+        guard !canvas.isNarrow, view.shown.count <= 3 else {
+            return ("S", Rect(centre: seat.onCircle(radius: circle.radius + 3, turn: 0.875), 16, 16))
+        }
+        let centre: Point = isFirst ? seat.moved(-6, -circle.radius - 9) : seat.moved(circle.radius + 30, 6)
+        return ("Sentinel", Rect(centre: centre, 62, 18))
     }
 }

@@ -70,6 +70,10 @@ struct MapBox {
         if let latency = clients.latencyMs, !canvas.isGraded(scene.map.figure) {
             detail = "\(scene.map.figure) \(Figure.span(ms: latency))"
         }
+        if canvas.isGraded(scene.map.figure), canvas.exceeds(scene.map.figure, clients.latencyMs ?? 0) {
+            if health == .fine { health = .strained }
+            detail = "too slow"
+        }
         if let stuck = scene.stuckRequests(of: clients), !clients.isFailing {
             health = .strained
             detail = "\(Figure.whole(Int(stuck))) waiting"
@@ -88,7 +92,7 @@ struct MapBox {
         let stale = cache.staleRate ?? 0
         let share = canvas.figure(TrafficWords.smallShare(stale), of: "stale", value: 100 * stale) ?? "some"
         detail = stale >= 0.005 ? "\(share) stale" : "\(Figure.percent(cache.fill)) full"
-        if cache.size == 1, let age = cache.newestAge { detail = "\(Figure.span(seconds: age.rounded())) old" }
+        if cache.size == 1, let age = cache.newestAge { detail = "\(Figure.span(seconds: max(age.rounded(), 1))) old" }
         // A small box shows only its state, which must explain its colour.
         if cache.isOftenStale, !cache.missesMost { swap(&state, &detail) }
         if canvas.misses("surplus") {

@@ -36,7 +36,9 @@ package struct ServicesScene: Scene {
         named = map.callers.filter { $0.service != nil && focus.names.contains($0.name) }
     }
 
-    package var extraParts: [String] { MapMeasure.allCases.map(\.rawValue) + ["keys"] + steppers.map(\.part) }
+    package var extraParts: [String] {
+        MapMeasure.allCases.map(\.rawValue) + ["keys", "surplus"] + steppers.map(\.part)
+    }
     package var extents: [Scale: Double] { [.throughput: fullRate] }
 
     /// The rate of the widest possible link. It is at least twice that of first attempts, so that retries swell a link.

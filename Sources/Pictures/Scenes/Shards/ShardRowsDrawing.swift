@@ -146,7 +146,8 @@ struct ShardRowsDrawing {
         if let cpu = scene.work?.cpu[shard.name] {
             if cpu >= 0.995 { return ("100 % CPU", .failure) }
             return (
-                "\(Figure.percent(cpu)) CPU", cpu >= Self.busy || canvas.exceeds("cpu", 100 * cpu) ? .warning : .dim
+                "\(scene.cpuText(cpu, on: canvas)) CPU",
+                cpu >= Self.busy || canvas.exceeds("cpu", 100 * cpu) ? .warning : .dim
             )
         }
         guard let share = scene.utilisation[shard.name], share >= Self.busy || scene.options.contains(.batchTime) else {
@@ -284,5 +285,16 @@ struct ShardRowsDrawing {
     /// Exact below 10,000, where tasks compare exact numbers.
     static func count(_ number: Int) -> String {
         number < 10_000 ? Figure.grouped(Double(number)) : Figure.count(number)
+    }
+}
+
+extension ShardsScene {
+    /// A task's figure replaces that of the busiest shard, except at earlier moments, whose load the picture is about.
+    func cpuText(_ cpu: Double, on canvas: Canvas) -> String {
+        let own = Figure.percent(cpu)
+        guard canvas.isGraded("cpu"), cpu == work?.busiest, canvas.options.present as? Self == self else {
+            return own
+        }
+        return canvas.figure(own, of: "cpu", value: 100 * cpu) ?? own
     }
 }

@@ -80,7 +80,7 @@ struct TilesDrawing {
         canvas.group("cpu") {
             let place = canvas.pick(name.moved(0, isLarge ? 23.5 : 19), narrow: name.moved(98, 0))
             let style: TextStyle = canvas.pick(isLarge ? .big : .medium, narrow: .bold)
-            let text = Figure.percent(cpu) + canvas.pick("", narrow: " CPU")
+            let text = scene.cpuText(cpu, on: canvas) + canvas.pick("", narrow: " CPU")
             let figure = canvas.text(text, at: place, style, ink, maxWidth: 92, key: "figure")
             if !canvas.isNarrow {
                 canvas.text("CPU", at: isLarge ? name.moved(0, 46) : figure.right.moved(3, 2), .small, maxWidth: 40)
