@@ -97,6 +97,12 @@ import Testing
         #expect(RenderedScene(scene).texts.contains { $0.text == "old password" } == (leaked == "correct-horse"))
     }
 
+    @Test func aUserWhoWritesEverywhereIsNoSuccess() throws {
+        let scene = try playground().scene(CloudScene.self, parts: ["host", "p", "c", "203.0.113.10"])
+        #expect(scene.captionIsFailure)
+        #expect(RenderedScene(scene).parts.contains { $0.label == "Database user, too open" })
+    }
+
     @Test func anotherHostOnTheAccessListGetsIn() throws {
         var playground = try playground()
         try playground.run(Self.setup[1].replacing(#""host""#, with: #""trial""#))

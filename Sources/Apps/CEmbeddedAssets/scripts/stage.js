@@ -74,10 +74,15 @@ function show(frame, milliseconds) {
 }
 
 function showPresent() {
+  // The chart of a copy has other times than the sandbox's clock. Play loads it again.
+  if (player && isFork() && !shownCheck()) {
+    stop()
+    byId('timeline').replaceChildren()
+  }
   player?.rest()
   if (player && shownCheck()) player.slider.value = byId('player').dataset.moment
   const moment = byId('scene-note').querySelector('[data-seconds]')
-  if (player && moment && !isFork()) player.slider.value = moment.dataset.seconds - player.frames[0].time
+  if (player && moment) player.slider.value = moment.dataset.seconds - player.frames[0].time
   show(present, hasTiles(present.svg) ? CARRY_MS : CHANGE_MS)
 }
 

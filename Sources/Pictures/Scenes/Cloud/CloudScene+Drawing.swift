@@ -153,6 +153,7 @@ extension CloudScene {
                 return ("missing role", .failure)
             }
             if station == .login, acceptsLeakedPassword { return ("old password", .failure) }
+            if station == .login, unrestrictedUser != nil { return ("too open", .failure) }
             if station == .accessList, passed > station.rawValue,
                 otherAdmitted != nil || admitsStranger(at: station) ?? false
             {
@@ -219,7 +220,8 @@ extension CloudScene {
     private func drawResult(on canvas: Canvas) {
         let station = obstacle?.station ?? stations.last ?? .cluster
         let text = obstacle.map { "Stops here: \($0.reason)" } ?? "The connection gets through"
-        let ink: Ink = obstacle.map { $0.isRefusal ? .failure : .accent } ?? .good
+        let arrival: Ink = captionIsFailure ? .dim : .good
+        let ink: Ink = obstacle.map { $0.isRefusal ? .failure : .accent } ?? arrival
         let half: Double = min(TextStyle.small.width(of: text) + 16, 520) / 2
         let x = canvas.places.cell(station).centre.x
         canvas.fill(.polygon([Point(x - 7, 273), Point(x, 264), Point(x + 7, 273)]), .solid, ink, key: "pointer")

@@ -27,6 +27,12 @@ extension CloudScene {
             && snapshot.project?.users.contains { "leaked/" + $0.password == leak } == true
     }
 
+    /// A user who gets in, and may write to every database.
+    var unrestrictedUser: String? {
+        guard learner != nil, passed > CloudStation.login.rawValue else { return nil }
+        return snapshot.project?.users.first(where: \.writesEverywhere)?.name
+    }
+
     var intrusion: String? {
         if admitsStranger(at: .firewall) == true { return "A stranger can reach \(hostName)." }
         if admitsStranger(at: .accessList) == true { return "A stranger can try passwords on \(clusterName)." }

@@ -47,9 +47,11 @@ package struct CloudScene: Scene {
 
     package var extraParts: [String] { learner.map { [$0.addressText, leak ?? "ssh", Self.noReasons] } ?? [] }
 
-    package var captionIsFailure: Bool { intrusion != nil }
+    package var captionIsFailure: Bool { danger != nil }
 
-    package var caption: String { progress + (intrusion.map { " " + $0 } ?? "") }
+    package var caption: String { progress + (danger.map { " " + $0 } ?? "") }
+
+    private var danger: String? { intrusion ?? unrestrictedUser.map { "The user \($0) may write to every database." } }
 
     private var progress: String {
         if let obstacle { return "A test connection stops: \(obstacle.reason)." }

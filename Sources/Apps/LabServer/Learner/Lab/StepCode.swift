@@ -2,6 +2,7 @@ import LabEngine
 import LabFormat
 import LabHosting
 import LabMarkup
+import LabScenes
 import LabViews
 import Storage
 import Wording
@@ -53,7 +54,7 @@ struct StepCode {
             """
             <code translate="no">\(pieces)</code>
             <div class="buttons">
-              \(hasRun ? repeatButton(number) : run)
+              \(hasRun ? repeatButton(for: command) : run)
               \(if: !page.isReadOnly, edit)
             </div>
             """)
@@ -62,13 +63,23 @@ struct StepCode {
     }
 
     /// Takes two presses, because a second run may double a load. Its id changes with each run, which closes it.
-    private func repeatButton(_ number: Int) -> Markup {
-        """
-        <details class="again" id="again-\(number)-\(page.live.shown.session.reply(toLine: number)?.input ?? 0)">
-          <summary class="button small" aria-label="Done: line \(number)">\(Markup.tick)Done</summary>
-          <button name="do" value="play" class="small" aria-label="Run again: line \(number)">Run again</button>
-        </details>
-        """
+    private func repeatButton(for command: ShownCommand) -> Markup {
+        let number = command.number
+        let isDone = command.blanks.isEmpty || !hasOpenTask(onCardOf: command)
+        let label = isDone ? "Done" : "Ran"
+        return """
+            <details class="again" id="again-\(number)-\(page.live.shown.session.reply(toLine: number)?.input ?? 0)">
+              <summary class="button small\(if: isDone, " done")" aria-label="\(label): line \(number)">\(if: isDone, Markup.tick)\(label)</summary>
+              <button name="do" value="play" class="small" aria-label="Run again: line \(number)">Run again</button>
+            </details>
+            """
+    }
+
+    /// The blanks of a line that has run may still be wrong.
+    private func hasOpenTask(onCardOf command: ShownCommand) -> Bool {
+        let card: Card? = page.preparedStep.cards.first { $0.commands.contains { $0.number == command.number } }
+        let tasks: [String] = card?.tasks ?? []
+        return page.shownVerdicts.contains { tasks.contains($0.id) && !$0.holds }
     }
 
     /// The page with a line in its command field.
