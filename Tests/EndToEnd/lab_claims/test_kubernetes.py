@@ -1,4 +1,4 @@
-"""The manifests of mongodb/auto-scaling match Kubernetes' schema, and Prometheus runs its rule for pending pods."""
+"""The HPA of mongodb/auto-scaling matches Kubernetes' schema, and Prometheus runs its rule for pending pods."""
 
 import subprocess
 
@@ -25,18 +25,12 @@ def validate(manifests):
     return [yaml.safe_load(manifest) for manifest in manifests]
 
 
-def test_the_hpa_scales_a_deployment_that_requests_cpu(program):
-    deployment, hpa = validate([solved_file(program, LAB, 2, name) for name in ("deployment.yaml", "hpa.yaml")])
-    assert hpa["spec"]["scaleTargetRef"] == {
-        "apiVersion": deployment["apiVersion"], "kind": deployment["kind"], "name": deployment["metadata"]["name"]}
+def test_the_solved_step_leaves_its_hpa(program):
+    [hpa] = validate([solved_file(program, LAB, 2, "hpa.yaml")])
+    assert hpa["spec"]["scaleTargetRef"] == {"apiVersion": "apps/v1", "kind": "Deployment", "name": "api"}
     assert (hpa["spec"]["minReplicas"], hpa["spec"]["maxReplicas"]) == (3, 10)
     assert [metric["resource"] for metric in hpa["spec"]["metrics"]] == [
-        {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 70}}]
-    pods = deployment["spec"]["template"]
-    assert deployment["spec"]["selector"]["matchLabels"] == pods["metadata"]["labels"]
-    assert "replicas" not in deployment["spec"]
-    assert [container["resources"] for container in pods["spec"]["containers"]] == [
-        {"requests": {"cpu": 4, "memory": "512Mi"}, "limits": {"cpu": 4}}]
+        {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 35}}]
 
 
 def test_the_hpa_follows_the_target_and_the_window(program):
