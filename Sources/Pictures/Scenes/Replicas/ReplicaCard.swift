@@ -77,7 +77,7 @@ struct ReplicaCard {
 
     private mutating func describe(_ panel: SequencePanel) {
         if let flaw = panel.flaw { return say(flaw.text, .failure, "Each number must be stored exactly once.") }
-        say("Each stored once", .good, "No gap and no copy in the last \(counted(panel.numbers.count, "number")).")
+        say("Each stored once", .good, "No gap or duplicate in the last \(counted(panel.numbers.count, "number")).")
     }
 
     private mutating func describe(_ panel: DocumentPanel) {

@@ -106,7 +106,7 @@ extension StepWalk {
                 + "Use the same value and limit as the assertion."
         }
         // Scenes show these only after a failure, which a solution avoids.
-        let failures: [String] = ["failed", "lost", "stale", "unavailable"]
+        let failures: [String] = ["failed", "lost", "siblings", "stale", "unavailable"]
         guard let measure = quantity.measure, !failures.contains(measure),
             !views.contains(where: { $0.stage.marks(measure) }),
             !step.checks.indices.contains(where: { passingRun(ofCheck: $0 + 1)?.marks(measure) == true })
