@@ -29,7 +29,8 @@ package struct CheckPicture: Sendable {
         let interval = Micros.seconds((span / Self.maxSamples).rounded(.up))
         // A quantity that disagrees with the run has measured something else.
         let quantities = [verdicts[run.check - 1].quantity].compactMap(\.self).filter { $0.isMet != run.hasFailed }
-        let own = Stage(session, quantities: quantities, revealsCase: true)
+        var own = Stage(session, quantities: quantities, revealsCase: true)
+        own.gradedMeasures = Set(verdicts.compactMap(\.quantity).filter { $0.figure != nil }.compactMap(\.measure))
         let stage = own.showing(run, of: session, kind: kind)
         let frames = FrameRecorder(type(of: stage.scene), focus: stage.focus, span: span)
         let recorder = PlaybackRecorder(frames, goals: nil) { _ in false }

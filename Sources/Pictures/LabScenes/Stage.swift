@@ -19,6 +19,8 @@ package struct Stage: Sendable {
     let actions: [LearnerAction]
     /// Whether it shows a check's run.
     private(set) var isCheck: Bool = false
+    /// What the step's tasks grade. A check's run has only that check's goal, and leaves the others' figures out.
+    var gradedMeasures: Set<String> = []
 
     /// When the run that it shows ends.
     private var end: Micros
@@ -102,6 +104,7 @@ package struct Stage: Sendable {
     package func completing(_ options: RenderOptions, solved: SessionState?) -> RenderOptions {
         var options = completing(options, goals: goals)
         options.isMidRun = isMidRun
+        options.gradedMeasures = gradedMeasures
         if let solved { options.target = type(of: scene).init(solved.sandbox, focus: focus) }
         return options
     }

@@ -108,6 +108,10 @@ struct GradedPictureTests {
         let scene = playground.scene(ReplicasScene.self, parts: ["reports", "lag"])
         let lags = texts(scene, with: [goal("lag", "156 s", limit: 0.5)]).filter { $0.hasSuffix("behind") }
         #expect(lags == ["156 s behind"])
+        var options = RenderOptions()
+        options.isOnStage = true
+        options.gradedMeasures = ["lag"]
+        #expect(RenderedScene(scene, options: options).texts.map(\.text).contains("behind"))
     }
 
     @Test func theSentinelOfAHostThatIsCutOffIsOutOfReach() throws {

@@ -44,14 +44,17 @@ package final class Canvas {
     package func goal(for measure: String) -> SceneGoal? { options.goals.first { $0.measure == measure } }
 
     /// Whether a task beside the stage shows this measure. The scene then leaves out its own value, which may differ.
-    func isGraded(_ measure: String?) -> Bool { options.isOnStage && measure.flatMap(goal)?.figure != nil }
+    func isGraded(_ measure: String) -> Bool {
+        options.isOnStage && (goal(for: measure)?.figure != nil || options.gradedMeasures.contains(measure))
+    }
 
     /// What a drawing writes for its own value of a measure: `own`, unless a task beside the stage grades the measure.
     ///
     /// It is then the task's figure. If the two are on different sides of the limit, they describe different runs or
     /// moments, and the result is nil.
     func figure(_ own: String, of measure: String, value: Double) -> String? {
-        guard isGraded(measure), let goal = goal(for: measure) else { return own }
+        guard isGraded(measure) else { return own }
+        guard let goal = goal(for: measure) else { return nil }
         let isMet = goal.isMinimum ? value >= goal.limit : value <= goal.limit
         return isMet == goal.isMet ? goal.figure : nil
     }

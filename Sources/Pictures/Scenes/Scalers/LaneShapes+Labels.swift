@@ -39,7 +39,8 @@ extension LaneShapes {
 
     /// Positions in the gap below the last stair, or else above it.
     var latestUnusedLabels: [Point] {
-        let stair = columns.reversed().prefix { $0.sample.ready == lane.state.current.ready }
+        let end = columns[columns.count - 1].right - 80
+        let stair = columns.reversed().prefix { $0.sample.ready == lane.state.current.ready }.filter { $0.middle < end }
         return stair.map { Point($0.middle, ($0.demand + $0.capacity) / 2) }
             + stair.map { Point($0.middle, $0.capacity - 12) }
     }

@@ -109,9 +109,9 @@ struct MapDrawing {
 
     private func drawLabel(of link: MapGraph.Link, along route: [Point]) {
         guard let caller = link.caller else { return }
-        let goal: SceneGoal? = isMeasured(link) && canvas.isGraded("load") ? canvas.goal(for: "load") : nil
-        let rate: String? = goal == nil ? link.rateText : canvas.figure(link.rateText, of: "load", value: link.rate)
-        let wordings = link.wordings(rate: rate, limit: goal?.limit)
+        let isGraded: Bool = isMeasured(link) && canvas.isGraded("load")
+        let rate: String? = isGraded ? canvas.figure(link.rateText, of: "load", value: link.rate) : link.rateText
+        let wordings = link.wordings(rate: rate, limit: isGraded ? canvas.goal(for: "load")?.limit : nil)
         for lines in wordings {
             let shown = canvas.pick(lines, narrow: [lines.joined(separator: caller.isBreakerOpen ? " " : ", ")])
             for (centres, anchor) in places(for: link, along: route, lines: shown.count) {
