@@ -68,9 +68,10 @@ extension Session {
         #expect(stage.scene.caption.contains("drivers"))
     }
 
-    @Test func hostsAreDrawnWhileTheSceneThatFitsTheCodeIsEmpty() throws {
-        let session = try session(sandbox: "{ hosts: [a-1, a-2] }", shell("rs.status()"))
-        #expect(session.stage.scene.kind == "shards")
+    @Test(arguments: ["", "parts: [shop.orders]"])
+    func hostsAreDrawnWhileThereIsNothingElse(keys: String) throws {
+        let session = try session(sandbox: "{ hosts: [a-1, a-2] }", step: keys, shell("rs.status()"))
+        #expect(session.stage.scene.caption == "No process runs on these hosts yet.")
     }
 
     @Test func aStepWithoutCodeFollowsWhatIsTyped() throws {

@@ -125,7 +125,8 @@ package struct ShardsScene: Scene {
         atlas = sandbox.platform.requestedCluster(present: present)
         let known = Set(present + (atlas?.pending ?? []))
         planned = names.filter { !$0.contains(".") && !known.contains($0) }
-        hosts = families.isEmpty || !wanted.isEmpty ? nil : HostPlan(sandbox.cluster.hostSnapshots, focus: focus)
+        let showsCollection = !wanted.isEmpty && !(present.isEmpty && planned.isEmpty)
+        hosts = families.isEmpty || showsCollection ? nil : HostPlan(sandbox.cluster.hostSnapshots, focus: focus)
         let path = tilesPart?.dropFirst("tiles/".count).split(separator: ".").map(String.init)
         let fits = hosts == nil && known.count == present.count && present.count + planned.count <= Tiles.maxShards
         if fits, options.contains(.blocks) {
