@@ -106,8 +106,8 @@ def test_a_visitor_solves_the_tour(browser, website):
     expect(page.locator("#scene")).to_contain_text("won 2 votes")
     visitor.go_on()
     assert "Undo" not in visitor.person.card.inner_text()
-    visitor.try_settings(servers=4)
-    expect(page.locator("#scene")).to_contain_text("No primary")
+    page.get_by_role("radio", name="4 servers").check()
+    expect(page.locator("#scene")).to_contain_text("3 of 4 votes")
     assert not JARGON.search(page.locator("body").inner_text())
     visitor.try_settings(servers=5)
     finish_step(visitor, 3)
@@ -118,6 +118,12 @@ def test_a_visitor_solves_the_tour(browser, website):
     for picture in page.locator(".labs img").all():
         picture.scroll_into_view_if_needed()
         expect(picture).not_to_have_js_property("naturalWidth", 0)
+
+
+def test_the_solution_button_covers_no_text_on_a_phone(browser, website):
+    visitor = arrive(browser, website, **PHONE)
+    card, button = visitor.person.card.bounding_box(), visitor.person.button("Show solution").bounding_box()
+    assert button["y"] >= card["y"] + card["height"]
 
 
 def test_is_small_and_needs_no_typing(browser, website):
