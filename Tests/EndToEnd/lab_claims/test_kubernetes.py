@@ -30,7 +30,7 @@ def test_the_solved_step_leaves_its_hpa(program):
     assert hpa["spec"]["scaleTargetRef"] == {"apiVersion": "apps/v1", "kind": "Deployment", "name": "api"}
     assert (hpa["spec"]["minReplicas"], hpa["spec"]["maxReplicas"]) == (3, 10)
     assert [metric["resource"] for metric in hpa["spec"]["metrics"]] == [
-        {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 35}}]
+        {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 30}}]
 
 
 def test_the_hpa_follows_the_target_and_the_window(program):
