@@ -73,14 +73,14 @@ struct GradedPictureTests {
             traffic.call("home/sales", { timeout: "30s" })
             traffic.cache("home/sales", { size: 1 })
             traffic.start("visitors", { to: "home", rate: 60, keys: { count: \(keys) }, timeout: "30s" })
-            traffic.start("orders", { to: "sales", rate: 5, timeout: "30s" })
-            wait("2s")
+            wait("1s")
             """)
         return playground
     }
 
     @Test func ordersQueueBehindIdenticalMisses() throws {
         var playground = try shop(keys: 1)
+        try playground.run(#"traffic.start("orders", { to: "sales", rate: 20, timeout: "30s" }); wait("500ms")"#)
         let scene = playground.scene(ServicesScene.self, parts: ["keys", "home/sales"])
         let sales = try #require(scene.map.services.first { $0.name == "sales" })
         let orders = Int(try #require(try playground.run(#"traffic.figures("orders").inFlight"#).int64))
