@@ -44,7 +44,8 @@ struct FailureHeap: Equatable {
             for (index, place) in Self.places(dots).enumerated() {
                 canvas.circle(origin.moved(48 + place.x, place.y - 4), radius: 3.9, .solid, .failure, key: "\(index)")
             }
-            let lines: [String] = Array(((canvas.options.isMidRun ? ["So far:"] : []) + texts).prefix(3))
+            let wrapped = texts.count == 1 ? TextStyle.small.wrapping(texts[0], in: 164, maxLines: 2) : texts
+            let lines: [String] = Array(((canvas.options.isMidRun ? ["So far:"] : []) + wrapped).prefix(3))
             for (row, text) in lines.enumerated() {
                 let point = origin.moved(96, Double(row - lines.count) * 15.5 + 9)
                 canvas.text(text, at: point, .small, .failure, maxWidth: 164, key: "line-\(row)")

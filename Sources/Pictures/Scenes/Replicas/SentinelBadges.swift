@@ -4,8 +4,8 @@ import ShardCluster
 
 /// A Redis database's Sentinels, each beside the member whose host it shares.
 ///
-/// The model only counts them. They are dealt out in the members' order, and those that are out of reach are the ones
-/// on hosts that are down or cut off.
+/// The model only counts them. They are assigned to the members in order, and the unreachable ones to hosts that are
+/// down or cut off.
 struct SentinelBadges {
     let view: ReplicaView
     let circle: MemberCircle
