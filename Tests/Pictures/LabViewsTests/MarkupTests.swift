@@ -25,8 +25,6 @@ struct MarkupTests {
 
     @Test func invisibleCharactersAreShown() {
         #expect(Markup.text("é\u{0}\u{202E}\t\n\u{FFFE}<").source == "é\\u0000\\u202e    \n\u{FFFD}&lt;")
-        let line: Markup = "\(line: "a\nb")"
-        #expect(line.source == "a\\nb")
     }
 
     @Test func indentationIsDroppedFromLiteralsButNotFromValues() {

@@ -1,9 +1,10 @@
 import Foundation
-import LabViews
 import Scenes
 import SimKernel
 import TestSupport
 import Testing
+
+@testable import LabViews
 
 @Suite struct DiagramTests {
     private func expectGolden(_ drawing: RenderedScene, named name: String) throws {
