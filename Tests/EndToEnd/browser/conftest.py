@@ -12,7 +12,7 @@ from .samples import SHARED, serve, write_released_lab
 
 @pytest.fixture(scope="package")
 def learner_site(program_path, tmp_path_factory):
-    """The server of `learner`. A module overrides this fixture to serve its own labs."""
+    """The server of `learner`. A module that needs other labs replaces it with one from sites.py."""
     with serve(Program(program_path, tmp_path_factory.mktemp("site"))) as server:
         yield server
 

@@ -60,9 +60,9 @@ def bundled_labs() -> list[str]:
     return list(LAB_IDS)
 
 
-def write_lab(folder: Path, text: str) -> Path:
-    """Saves the text as the lab shop/first."""
-    file = folder / "labs/shop/first.md"
+def write_lab(folder: Path, text: str, name: str = "first") -> Path:
+    """Saves the text as a lab of the topic shop."""
+    file = folder / f"labs/shop/{name}.md"
     file.parent.mkdir(parents=True, exist_ok=True)
     file.write_text(text)
     return file

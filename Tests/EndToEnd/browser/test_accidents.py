@@ -4,12 +4,11 @@ import pytest
 from support.browser import Person
 from support.first_lab import PATH
 
+from .sites import site_with_released_lab
+
 pytestmark = pytest.mark.slow
 
-
-@pytest.fixture
-def learner_site(released_site):
-    return released_site
+learner_site = site_with_released_lab()
 
 
 def double_click(person: Person, name: str):

@@ -1,10 +1,9 @@
 """A step is shown one card at a time, and its predictions are settled by the experiment."""
 
 import pytest
-from support.program import Program
 from support.waiting import eventually
 
-from .samples import serve, write_lab
+from .sites import site_with
 
 LAB = """---
 title: The shop
@@ -129,18 +128,16 @@ db.orders.findOne()?.count > 1   // That is too little.
 That is all.
 """
 
-
-@pytest.fixture(scope="module")
-def learner_site(program_path, tmp_path_factory):
-    folder = tmp_path_factory.mktemp("cards")
-    write_lab(folder, LAB).with_name("long.md").write_text(LAB.replace("Welcome to the shop.", "Welcome. " * 400))
-    (folder / "labs/shop/replies.md").write_text(REPLIES)
-    talking = LAB.replace('wait("2s") }', 'wait("2s"); print(n) }').replace("text: tea", OPTIONS)
-    (folder / "labs/shop/talking.md").write_text(talking)
-    choices = "options: [{ text: Three, right: true }, { text: Sixty, why: That is too many. }]"
-    (folder / "labs/shop/choosing.md").write_text(LAB.replace("answer: db.items.countDocuments()", choices))
-    with serve(Program(program_path, folder), "--labs", folder / "labs") as server:
-        yield server
+learner_site = site_with(
+    first=LAB,
+    long=LAB.replace("Welcome to the shop.", "Welcome. " * 400),
+    replies=REPLIES,
+    talking=LAB.replace('wait("2s") }', 'wait("2s"); print(n) }').replace("text: tea", OPTIONS),
+    choosing=LAB.replace(
+        "answer: db.items.countDocuments()",
+        "options: [{ text: Three, right: true }, { text: Sixty, why: That is too many. }]",
+    ),
+)
 
 
 @pytest.fixture

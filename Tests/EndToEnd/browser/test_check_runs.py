@@ -5,11 +5,11 @@ from pathlib import Path
 
 import pytest
 from playwright.sync_api import expect
-from support.program import Program
 from support.writing import Exam
 
 from .layout import out_of_view, resize, unreadable
 from .samples import SHARED, serve, write_lab
+from .sites import site_with
 
 PATH = "/labs/shop/first"
 LAB = Path(__file__).with_name("drill-lab.md").read_text()
@@ -32,13 +32,7 @@ CASES = """cases:
   - { id: two, title: Another cause, observe: 'false' }
 """
 
-
-@pytest.fixture(scope="module")
-def learner_site(program_path, tmp_path_factory):
-    folder = tmp_path_factory.mktemp("drill")
-    write_lab(folder, LAB)
-    with serve(Program(program_path, folder)) as server:
-        yield server
+learner_site = site_with(first=LAB)
 
 
 @pytest.fixture

@@ -3,6 +3,8 @@
 import pytest
 from support.first_lab import PATH
 
+from .sites import site_with_released_lab
+
 OPEN_MARKS = {
     "f([1, 2], {": "{",
     "f('(', \"\\\"[\")": None,
@@ -21,10 +23,7 @@ OPEN_MARKS = {
     ":fill 1 {": None,
 }
 
-
-@pytest.fixture
-def learner_site(released_site):
-    return released_site
+learner_site = site_with_released_lab()
 
 
 def test_typing(learner):

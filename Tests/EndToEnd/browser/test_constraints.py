@@ -4,10 +4,10 @@ import json
 
 import pytest
 from playwright.sync_api import expect
-from support.program import Program
 from support.visitor import Visitor
 
 from .samples import SHARED, serve, write_lab
+from .sites import site_with
 
 LAB = """---
 title: The shop
@@ -78,14 +78,7 @@ EXTRA = "db.orders.createIndex({ day: 1 })"
 DELETE = "db.orders.deleteOne({ total: 5 })"
 LOSS = '1 document of shop.orders has been lost: { _id: "<b>*1*</b>" }.'
 
-
-@pytest.fixture(scope="module")
-def learner_site(program_path, tmp_path_factory):
-    folder = tmp_path_factory.mktemp("constraints")
-    write_lab(folder, LAB)
-    (folder / "labs/shop/second.md").write_text(SHARDS_LAB)
-    with serve(Program(program_path, folder), "--labs", folder / "labs") as server:
-        yield server
+learner_site = site_with(first=LAB, second=SHARDS_LAB)
 
 
 @pytest.mark.slow

@@ -2,20 +2,12 @@
 
 import pytest
 from playwright.sync_api import expect
-from support.program import Program
 
 from .layout import unreadable
-from .samples import serve
 
 EMBEDDED = """const placeOrder = (id, customer) => db.orders.insertOne({ _id: id, customer, "<b>": [] })
 const addLine = (id, item) => db.orders.updateOne({ _id: id }, { $push: { "<b>": item } })
 const orderPage = id => db.orders.findOne({ _id: id }, { customer: 1, items: "$<b>" })"""
-
-
-@pytest.fixture(scope="module")
-def learner_site(program_path, tmp_path_factory):
-    with serve(Program(program_path, tmp_path_factory.mktemp("documents"))) as server:
-        yield server
 
 
 @pytest.mark.slow

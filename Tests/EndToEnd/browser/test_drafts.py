@@ -1,21 +1,15 @@
 """A written answer is saved while it is typed, and the page says so only when that is true."""
 
 import pytest
-from support.program import Program
 from support.server import Server
 from support.waiting import eventually
 from support.writing import LAB, MODEL, PATH, SOLUTION
 
-from .samples import serve, write_lab
+from .samples import write_lab
+from .sites import site_with
 from .writer import DRAFTS, field, script_faults, wait_for_state, write
 
-
-@pytest.fixture(scope="module")
-def learner_site(program_path, tmp_path_factory):
-    folder = tmp_path_factory.mktemp("drafts")
-    write_lab(folder, LAB)
-    with serve(Program(program_path, folder)) as server:
-        yield server
+learner_site = site_with(first=LAB)
 
 
 @pytest.fixture

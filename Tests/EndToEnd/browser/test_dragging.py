@@ -2,21 +2,15 @@
 
 import pytest
 from support.accessibility import findings
-from support.program import Program
 
 from .pointer import drag, drag_with_finger, hold_over
 from .samples import MOMENTS_LAB, SHARED, serve, write_lab
+from .sites import site_with
 
 PATH = "/labs/shop/first"
 CHUNK = "#scene [aria-label^=Chunk][aria-label$=' 10 documents']"
 
-
-@pytest.fixture(scope="module")
-def learner_site(program_path, tmp_path_factory):
-    folder = tmp_path_factory.mktemp("dragging")
-    write_lab(folder, MOMENTS_LAB)
-    with serve(Program(program_path, folder), "--labs", folder / "labs") as server:
-        yield server
+learner_site = site_with(first=MOMENTS_LAB)
 
 
 @pytest.fixture

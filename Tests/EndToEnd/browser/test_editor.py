@@ -4,10 +4,10 @@ from pathlib import Path
 
 import pytest
 from support.browser import Person
-from support.program import Program
 
 from .layout import out_of_view
 from .samples import SHARED, serve, write_lab
+from .sites import site_with
 
 LAB = Path(__file__).with_name("exercises-lab.md").read_text()
 PATH = "/labs/shop/first"
@@ -16,13 +16,7 @@ CHEAP = "db.items.find({ price: { $lt: 20 } })"
 SORTED = "db.items.find().sort({ price: 1 })"
 SELL = 'function sell(buyer) {\n  db.sales.insertOne({ _id: "Mug", buyer })\n}'
 
-
-@pytest.fixture(scope="module")
-def learner_site(program_path, tmp_path_factory):
-    folder = tmp_path_factory.mktemp("site")
-    write_lab(folder, LAB)
-    with serve(Program(program_path, folder)) as server:
-        yield server
+learner_site = site_with(first=LAB)
 
 
 def shown(person: Person, selector: str):

@@ -4,22 +4,16 @@ from pathlib import Path
 
 import pytest
 from playwright.sync_api import expect
-from support.program import Program
 
 from .layout import clutter
-from .samples import serve, write_lab
+from .samples import write_lab
+from .sites import site_with
 
 pytestmark = pytest.mark.slow
 
 LAB = Path(__file__).with_name("failures-lab.md").read_text()
 
-
-@pytest.fixture(scope="module")
-def learner_site(program_path, tmp_path_factory):
-    folder = tmp_path_factory.mktemp("failures")
-    write_lab(folder, LAB)
-    with serve(Program(program_path, folder)) as server:
-        yield server
+learner_site = site_with(first=LAB)
 
 
 @pytest.fixture

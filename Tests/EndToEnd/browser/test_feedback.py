@@ -2,9 +2,8 @@
 
 import pytest
 from support.accessibility import findings
-from support.program import Program
 
-from .samples import serve, write_lab
+from .sites import site_with
 
 LAB = """\
 ---
@@ -45,13 +44,7 @@ atMost: 1
 ```
 """
 
-
-@pytest.fixture(scope="module")
-def learner_site(program_path, tmp_path_factory):
-    folder = tmp_path_factory.mktemp("feedback")
-    write_lab(folder, LAB)
-    with serve(Program(program_path, folder)) as server:
-        yield server
+learner_site = site_with(first=LAB)
 
 
 @pytest.fixture

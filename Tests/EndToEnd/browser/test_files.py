@@ -5,21 +5,14 @@ from pathlib import Path
 import pytest
 from support.browser import Person
 from support.paths import ROOT
-from support.program import Program
 
-from .samples import serve, write_lab
+from .sites import site_with
 
 pytestmark = pytest.mark.slow
 
 PATH = "/labs/shop/first"
 
-
-@pytest.fixture(scope="module")
-def learner_site(program_path, tmp_path_factory):
-    folder = tmp_path_factory.mktemp("site")
-    write_lab(folder, (ROOT / "Tests/EndToEnd/support/files-lab.md").read_text())
-    with serve(Program(program_path, folder)) as server:
-        yield server
+learner_site = site_with(first=(ROOT / "Tests/EndToEnd/support/files-lab.md").read_text())
 
 
 def download(person: Person, link: str, index: int = 0) -> tuple[str, str]:

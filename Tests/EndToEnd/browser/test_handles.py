@@ -4,11 +4,11 @@ from pathlib import Path
 
 import pytest
 from playwright.sync_api import expect
-from support.program import Program
 
 from .layout import LONG_REPLY
 from .pointer import centre
-from .samples import serve, write_lab
+from .samples import write_lab
+from .sites import site_with
 
 PATH = "/labs/shop/first"
 LAB = Path(__file__).with_name("handles-lab.md").read_text()
@@ -21,13 +21,7 @@ DRAGS = {
     "size": (10, 1, {"time": "00:40", "size": "4"}),
 }
 
-
-@pytest.fixture(scope="module")
-def learner_site(program_path, tmp_path_factory):
-    folder = tmp_path_factory.mktemp("handles")
-    write_lab(folder, LAB)
-    with serve(Program(program_path, folder)) as server:
-        yield server
+learner_site = site_with(first=LAB)
 
 
 @pytest.fixture

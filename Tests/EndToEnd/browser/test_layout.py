@@ -13,6 +13,7 @@ from .layout import (
     visible_lines,
 )
 from .samples import LAB, serve, write_lab
+from .sites import site_with_released_lab
 
 PHONE = {"width": 360, "height": 740, "has_touch": True, "is_mobile": True}
 CHECK = """
@@ -29,10 +30,7 @@ atLeast: {0}
 ```
 """
 
-
-@pytest.fixture
-def learner_site(released_site):
-    return released_site
+learner_site = site_with_released_lab()
 
 
 def test_many_tasks(browser, program, tmp_path):

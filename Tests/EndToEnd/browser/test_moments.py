@@ -3,19 +3,13 @@
 import re
 
 import pytest
-from support.program import Program
 
 from .samples import MOMENTS_LAB, serve, write_lab
+from .sites import site_with
 
 PATH = "/labs/shop/first"
 
-
-@pytest.fixture(scope="module")
-def learner_site(program_path, tmp_path_factory):
-    folder = tmp_path_factory.mktemp("moments")
-    write_lab(folder, MOMENTS_LAB)
-    with serve(Program(program_path, folder), "--labs", folder / "labs") as server:
-        yield server
+learner_site = site_with(first=MOMENTS_LAB)
 
 
 @pytest.fixture

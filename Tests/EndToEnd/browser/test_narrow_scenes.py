@@ -5,6 +5,7 @@ from support.browser import Person
 from support.first_lab import PATH
 
 from .layout import SMALLEST_TEXT, TEXT_PROBLEMS
+from .sites import site_with_released_lab
 
 pytestmark = pytest.mark.slow
 
@@ -13,10 +14,7 @@ PHONE_BROWSER = "Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 Chrome/13
 NARROW = "#scene > svg.narrow"
 WIDE = "#scene > svg:not(.narrow)"
 
-
-@pytest.fixture
-def learner_site(released_site):
-    return released_site
+learner_site = site_with_released_lab()
 
 
 def assert_readable(person: Person, when: str) -> None:

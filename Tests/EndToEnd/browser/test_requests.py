@@ -4,12 +4,12 @@ from pathlib import Path
 
 import pytest
 from playwright.sync_api import expect
-from support.program import Program
 from support.static import serve_files
 
 from .layout import unreadable
 from .recorded import RecordingVisitor
 from .samples import SHARED, serve, write_lab
+from .sites import site_with
 
 PATH = "/labs/shop/first"
 LAB = Path(__file__).with_name("requests-lab.md").read_text()
@@ -33,13 +33,7 @@ CASES = """cases:
   - { id: two, title: Another cause, observe: 'false' }
 """
 
-
-@pytest.fixture(scope="module")
-def learner_site(program_path, tmp_path_factory):
-    folder = tmp_path_factory.mktemp("requests")
-    write_lab(folder, LAB)
-    with serve(Program(program_path, folder)) as server:
-        yield server
+learner_site = site_with(first=LAB)
 
 
 def tab(person, name):

@@ -1,9 +1,9 @@
 """What a learner sees after changing a lab's fixed scenario."""
 
 import pytest
-from support.program import Program
 
-from .samples import serve, write_lab
+from .samples import write_lab
+from .sites import site_with
 
 LAB = """---
 title: The shop
@@ -58,13 +58,7 @@ text: servers
 LOWER = 'traffic.rate("visits", 1)'
 WAIT = 'wait("20s")'
 
-
-@pytest.fixture(scope="module")
-def learner_site(program_path, tmp_path_factory):
-    folder = tmp_path_factory.mktemp("scenario")
-    write_lab(folder, LAB)
-    with serve(Program(program_path, folder), "--labs", folder / "labs") as server:
-        yield server
+learner_site = site_with(first=LAB)
 
 
 @pytest.mark.slow

@@ -4,10 +4,9 @@ import pytest
 from support.first_lab import PATH
 from support.waiting import eventually
 
+from .sites import site_with_released_lab
 
-@pytest.fixture
-def learner_site(released_site):
-    return released_site
+learner_site = site_with_released_lab()
 
 
 def run_first_step(person):

@@ -3,11 +3,10 @@
 from pathlib import Path
 
 import pytest
-from support.program import Program
 from support.waiting import eventually
 
 from .pointer import centre, drag
-from .samples import serve, write_lab
+from .sites import site_with
 
 TEA = "#scene .tile:has-text('Tea')"
 SECOND_SHARD = "#s-shard-02"
@@ -22,13 +21,7 @@ SEEK = """(tile, share) => {
     animation.currentTime = delay + share * duration
 }"""
 
-
-@pytest.fixture(scope="module")
-def learner_site(program_path, tmp_path_factory):
-    folder = tmp_path_factory.mktemp("tiles")
-    write_lab(folder, Path(__file__).with_name("tiles-lab.md").read_text())
-    with serve(Program(program_path, folder)) as server:
-        yield server
+learner_site = site_with(first=Path(__file__).with_name("tiles-lab.md").read_text())
 
 
 @pytest.fixture

@@ -2,10 +2,10 @@
 
 import pytest
 from support.accessibility import findings
-from support.program import Program
 
 from .layout import LONG_REPLY, unreadable, visible_lines
-from .samples import serve, write_lab
+from .samples import write_lab
+from .sites import site_with
 
 LAB = """---
 title: The shop
@@ -83,12 +83,7 @@ def play(program):
     return lambda *lines: program.run("run", file, "--script", "-", input="\n".join(lines) + "\n").stdout
 
 
-@pytest.fixture(scope="module")
-def learner_site(program_path, tmp_path_factory):
-    folder = tmp_path_factory.mktemp("tries")
-    write_lab(folder, LAB + PRICE).with_name("instant.md").write_text(INSTANT)
-    with serve(Program(program_path, folder), "--labs", folder / "labs") as server:
-        yield server
+learner_site = site_with(first=LAB + PRICE, instant=INSTANT)
 
 
 @pytest.fixture

@@ -4,9 +4,8 @@ from pathlib import Path
 
 import pytest
 from playwright.sync_api import expect
-from support.program import Program
 
-from .samples import serve, write_lab
+from .sites import site_with
 
 CONTROLS = """```controls
 instant: true
@@ -24,13 +23,7 @@ RECONFIGURE = (
     "for (const n of [2, 3, 4, 5]) { const conf = rs.conf(); conf.members[0].priority = n; rs.reconfig(conf) }"
 )
 
-
-@pytest.fixture(scope="module")
-def learner_site(program_path, tmp_path_factory):
-    folder = tmp_path_factory.mktemp("verdicts")
-    write_lab(folder, LAB)
-    with serve(Program(program_path, folder)) as server:
-        yield server
+learner_site = site_with(first=LAB)
 
 
 @pytest.fixture

@@ -1,10 +1,9 @@
 """Replies that are wider than their card."""
 
 import pytest
-from support.program import Program
 
 from .layout import resize
-from .samples import serve, write_lab
+from .sites import site_with
 
 LAB = """---
 title: Tiers
@@ -20,13 +19,7 @@ cluster.tiers()
 ```
 """
 
-
-@pytest.fixture(scope="module")
-def learner_site(program_path, tmp_path_factory):
-    folder = tmp_path_factory.mktemp("tiers")
-    write_lab(folder, LAB)
-    with serve(Program(program_path, folder)) as server:
-        yield server
+learner_site = site_with(first=LAB)
 
 
 @pytest.mark.slow
