@@ -2,12 +2,17 @@ import functools
 import zlib
 
 import pytest
+from playwright.sync_api import expect
 from support import accessibility
 from support.first_lab import LAB_ID
 from support.program import Program
 from support.visitor import Visitor
+from support.waiting import TIMEOUT
 
 from .samples import SHARED, serve, write_released_lab
+
+# The default of five seconds is too short for a busy machine.
+expect.set_options(timeout=1000 * TIMEOUT)
 
 
 @pytest.fixture(scope="package")
