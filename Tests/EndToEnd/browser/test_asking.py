@@ -1,8 +1,10 @@
 """Asking for help, and the instructor's view of a learner's page."""
 
+import pytest
 from support.first_lab import PATH
 
 
+@pytest.mark.slow
 def test_help_request(browser, shared_site):
     """A learner can ask for help, and get a reply from an instructor who steps through the inputs."""
     learner = browser.person(shared_site.address, "Learner 07", width=1093, height=520)

@@ -29,7 +29,7 @@ def test_the_home_page_leads_to_the_sample(learner, assert_accessible):
     assert_accessible(person, "shard keys")
 
 
-@pytest.mark.parametrize("has_scripts", [True, False])
+@pytest.mark.parametrize("has_scripts", [True, pytest.param(False, marks=pytest.mark.slow)])
 def test_upload_compare_and_open_the_sandbox(learner, tmp_path, has_scripts):
     person = learner(java_script_enabled=has_scripts)
     page = person.page

@@ -93,6 +93,7 @@ def address(author, report):
         yield address
 
 
+@pytest.mark.slow
 def test_reports_what_it_left_out(report):
     assert "Recorded 2 steps in site: " in report
     assert "contains the solutions" in report

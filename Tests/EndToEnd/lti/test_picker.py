@@ -26,6 +26,7 @@ def test_cookies_are_blocked(world, browser):
     assert (cookies["/second"], cookies["/framed"]) == ("a=1", None)
 
 
+@pytest.mark.slow
 def test_selecting_several_labs(world, browser, screenshot):
     """An instructor can select single labs and a whole course, and filter the list."""
     lesson, person = Class(world, Moodle()), picker_user(browser, **FRAME)

@@ -2,6 +2,7 @@
 
 import json
 
+import pytest
 from support.waiting import eventually
 
 from .lms import Canvas, Client, Moodle, names
@@ -79,6 +80,7 @@ def test_failures(world):
     assert_working(platform)
 
 
+@pytest.mark.slow
 def test_in_frame(world, browser, screenshot):
     """The Finish button tells the platform to close its frame."""
     server, platform, person = world.server, world.start(Moodle()), browser.person(width=800, height=500)

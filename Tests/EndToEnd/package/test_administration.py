@@ -109,7 +109,7 @@ def machine(installed, tmp_path):
     return Machine(tmp_path / "machine", installed)
 
 
-@pytest.mark.parametrize("kind", ["sqlite", "postgres"])
+@pytest.mark.parametrize("kind", ["sqlite", pytest.param("postgres", marks=pytest.mark.slow)])
 def test_register_back_up_and_restore(machine, kind, request):
     postgres, port = (
         request.getfixturevalue(kind) if kind == "postgres" else None,

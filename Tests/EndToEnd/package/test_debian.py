@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from support.paths import ROOT
 from support.tools import require
 
@@ -35,12 +36,14 @@ def test_bash_completion(installed):
     assert "shardlab" in output("bash", "-c", '. "$0" && complete -p shardlab', completions)
 
 
+@pytest.mark.slow
 def test_purge_removes_everything(package, tmp_path):
     root = Root.with_package(tmp_path / "root", package)
     root.dpkg("--purge", "shardlab")
     assert list(root.path.glob("[ue]*/**/*shardlab*")) == []
 
 
+@pytest.mark.slow
 def test_make_uninstall_removes_everything(program_path, tmp_path):
     prefix = tmp_path / "root/usr/local"
     output(SCRIPTS / "install", program_path, prefix)

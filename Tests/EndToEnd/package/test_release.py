@@ -45,6 +45,7 @@ def version(program_path):
     return output(program_path, "--version").strip()
 
 
+@pytest.mark.slow
 def test_release_needs_its_tag_and_a_clean_checkout(clone, program_path, version, tmp_path):
     def refusal():
         result = run(clone / ".ci/package/release", program_path, tmp_path / "dist")

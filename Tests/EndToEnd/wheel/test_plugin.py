@@ -101,6 +101,7 @@ def test_faults_end_before_other_fixtures_are_torn_down(run_pytest):
     assert result.returncode == 0 and "6 passed" in result.stdout, result.stdout
 
 
+@pytest.mark.slow
 def test_pip_target_with_the_oldest_pytest(run_pytest, user, wheel, project_python):
     target = user.home / "target"
     wheels = [user.receive(wheel), *user.receive_wheels("oldest-pytest")]
