@@ -2,9 +2,8 @@
 
 import pytest
 from playwright.sync_api import expect
-from support.program import Program
 
-from .samples import serve, write_lab
+from .sites import site_with
 
 PATH = "/labs/shop/first"
 LAB = """---
@@ -53,13 +52,7 @@ db.orders.countDocuments() == 0
 ```
 """
 
-
-@pytest.fixture(scope="module")
-def learner_site(program_path, tmp_path_factory):
-    folder = tmp_path_factory.mktemp("site")
-    write_lab(folder, LAB)
-    with serve(Program(program_path, folder)) as server:
-        yield server
+learner_site = site_with(first=LAB)
 
 
 def test_the_cards_move_only_forward(learner):
