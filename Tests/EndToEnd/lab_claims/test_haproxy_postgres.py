@@ -34,7 +34,8 @@ class Reports(HAProxy):
 def reports(program, tmp_path):
     with contextlib.ExitStack() as stack:
         def start(reads):
-            [config] = files_after(program, LAB, 1, "haproxy.cfg", [f":try replicas=1 reads={reads}"])
+            choice = f'databases.configure("reports", {{ reads: "{reads}" }})'
+            [config] = files_after(program, LAB, 1, "haproxy.cfg", [choice])
             return Reports(stack, tmp_path, config)
 
         yield start
