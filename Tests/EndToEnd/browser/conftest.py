@@ -2,17 +2,22 @@ import functools
 import zlib
 
 import pytest
+from playwright.sync_api import expect
 from support import accessibility
 from support.first_lab import LAB_ID
 from support.program import Program
 from support.visitor import Visitor
+from support.waiting import TIMEOUT
 
 from .samples import SHARED, serve, write_released_lab
+
+# The default of five seconds is too short for a busy machine.
+expect.set_options(timeout=1000 * TIMEOUT)
 
 
 @pytest.fixture(scope="package")
 def learner_site(program_path, tmp_path_factory):
-    """The server of `learner`. A module overrides this fixture to serve its own labs."""
+    """The server of `learner`. A module that needs other labs replaces it with one from sites.py."""
     with serve(Program(program_path, tmp_path_factory.mktemp("site"))) as server:
         yield server
 
