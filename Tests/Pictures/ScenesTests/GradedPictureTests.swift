@@ -1,3 +1,4 @@
+import BSON
 import CloudPlatform
 import LabViews
 import Testing

@@ -64,13 +64,13 @@ struct RequestsSceneTests {
         (["users-4-on-app", "reports-4-on-app"], ["users", "reports"]),
         (["users-1", "users-2"], ["users-1", "users-2"]),
     ])
-    func aTitleHasOnlyWhatTellsTheRowsApart(loads: [String], titles: Set<String>) throws {
+    func aTitleHasOnlyWhatTellsTheRowsApart(loads: [String], titles: [String]) throws {
         let runs = loads.map {
             "pools.run({ name: '\($0)', pool: 'app', clients: 2, slow: { share: 1, takes: '1s' } })"
         }
         let pool = "pools.create('app', { replicaSet: 'shard-01' })"
         let scene = try scene(after: ([pool] + runs + ["wait('3s')"]).joined(separator: "\n"))
-        #expect(Set(scene.rows.map(\.title)) == titles)
+        #expect(Set(scene.rows.map(\.title)) == Set(titles))
     }
 
     @Test(arguments: [

@@ -76,7 +76,8 @@ struct ServicesSceneTests {
         let scene = playground.scene(ServicesScene.self)
         let orders = try #require(scene.map.services.first { $0.name == "orders" })
         #expect(scene.isAtFault(orders))
-        #expect(MapBox(.service(orders), in: scene).health == (retries == 0 ? .failing : .strained))
+        let box = MapBox(.service(orders), in: scene, on: Canvas(RenderOptions()))
+        #expect(box.health == (retries == 0 ? .failing : .strained))
     }
 
     @Test func anOpenBreakerAndABacklog() throws {
