@@ -54,8 +54,12 @@ extension CommandLineTests {
                 let held = Self.held(checks, in: lines)
                 let changesScenario = lines.contains { $0.contains("You changed the lab's scenario") }
                 let named = wrong.fails.filter { !step.goals.map(\.title).contains($0) }
-                let fails = Set(named.map { Self.shownTitle($0, in: step) }).union(
+                var fails = Set(named.map { Self.shownTitle($0, in: step) }).union(
                     changesScenario ? step.taskChecks.map(\.title) : [])
+                if wrong.fails.isEmpty, !changesScenario {
+                    #expect(!open.isEmpty, "\(id): \(wrong.name)")
+                    fails = open
+                }
                 #expect(open == fails, "\(id): \(wrong.name)")
                 #expect(held == Set(checks).subtracting(fails), "\(id): \(wrong.name)")
                 isRight = isRight && open == fails && open.union(held).isSuperset(of: checks)

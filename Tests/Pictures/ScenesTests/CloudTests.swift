@@ -100,7 +100,7 @@ import Testing
     @Test func aUserWhoWritesEverywhereIsNoSuccess() throws {
         let scene = try playground().scene(CloudScene.self, parts: ["host", "p", "c", "203.0.113.10"])
         #expect(scene.captionIsFailure)
-        #expect(RenderedScene(scene).parts.contains { $0.label == "Database user, too open" })
+        #expect(RenderedScene(scene).texts.contains { $0.text == "too open" })
     }
 
     @Test func anotherHostOnTheAccessListGetsIn() throws {

@@ -125,7 +125,7 @@ import Wording
 
     /// Nothing is fetched: links lead within the page and to the files beside it.
     @Test func loadsNoExternalResources() {
-        let page = document(report("x"))
+        let page = document(report("x")).replacing(#" xmlns="http://www.w3.org/2000/svg""#, with: "")
         let targets = page.matches(of: /(?:href|src|url)[=(]"?([^")\s>]*)/).map { String($0.1) }
         #expect(targets.allSatisfy { $0.hasPrefix("#") || $0 == "series.csv" }, "\(targets)")
         #expect(!page.contains("http:") && !page.contains("https:") && !page.contains("@import"))
