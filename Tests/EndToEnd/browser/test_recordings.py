@@ -205,7 +205,7 @@ def test_a_try_looks_as_on_a_server(browser, author, address):
         for visitor in (recorded, live):
             visitor.try_settings(size=5, a=3.5, b=7, c=8)
         assert recorded.state == live.state
-    expect(recorded.page.locator("#entries")).to_contain_text(MARKUP)
+    expect(recorded.page.locator(".try-commands")).to_contain_text(MARKUP)
 
 
 @pytest.mark.slow
