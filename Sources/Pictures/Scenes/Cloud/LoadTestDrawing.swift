@@ -51,10 +51,12 @@ struct LoadTestDrawing {
             maxWidth: plot.width)
         canvas.textIfFree("Data (no indexes)", at: Point(plot.maxX + 14, plot.maxY + 35), .bold)
         let lanes = Rect(plot.x, plot.maxY + 46, plot.width, 112).rows(min(max(run.shards.count, 4), 6), gap: 3)
+        // The handles come first, so that the lanes' figures give way to their labels. The shards' names do not.
+        canvas.reserve(Rect(0, lanes[0].y, 60, 112))
+        drawHandles(in: lanes)
         for (index, (shard, lane)) in zip(run.shards, inShardOrder(lanes)).enumerated() {
             canvas.named(["shards", shard.name]) { canvas.group(shard.name) { draw(shard, in: lane, .owner(index)) } }
         }
-        drawHandles(in: lanes)
     }
 
     /// A handle keeps its lane, so the shard that is ordered first gets the lane of the earliest handle.
