@@ -15,7 +15,7 @@ package struct RenderOptions: Sendable, Equatable {
     /// The scale extents of the playback, if the scene is one of its frames.
     package var extents: [Scale: Double] = [:]
     package var goals: [SceneGoal] = []
-    /// In a check's run: the measures that the step's tasks grade, mostly by other runs.
+    /// In a check's run: the measures that the step's tasks grade. Their figures may come from other runs.
     package var gradedMeasures: Set<String> = []
     /// Whether the run goes on after the moment that is drawn, so that its totals are not final.
     package var isMidRun = false

@@ -42,11 +42,12 @@ struct CorePanel: Equatable {
 
     func draw(in area: Rect, on canvas: Canvas) {
         // Idle cores explain a low throughput, and a queue explains a long time in the database.
-        let isWasteful: Bool = canvas.misses("throughput") && utilisation < 0.95
-        let isCrowded: Bool = canvas.misses("backlog") && queued > 0
+        let isWasteful = canvas.misses("throughput") && utilisation < 0.95
+        let isCrowded = canvas.misses("backlog") && queued > 0
         let boxes = Rect(area.x, area.y, area.width, 28).columns(min(count, Self.maxBoxes), gap: 5)
         for (index, box) in boxes.enumerated() {
-            canvas.rect(box, isWasteful ? .tinted : .outline, isWasteful ? .failure : .rule, key: "core-\(index)")
+            let fill: Fill = isWasteful ? .tinted : .outline
+            canvas.rect(box, fill, isWasteful ? .failure : .rule, key: "core-\(index)")
             let busy = Rect(box.x, box.y, box.width * utilisation, box.height)
             canvas.rect(busy, .solid, .owner(1), key: "busy-\(index)")
         }

@@ -183,7 +183,7 @@ struct PoolsDrawing {
         canvas.part("server-" + server.host, name: server.name, label: label, commands: PoolMenus.server(server)) {
             canvas.frame(box, condition)
             guard !canvas.isNarrow else { return drawSummary(of: server, condition, in: box) }
-            let hasCores: Bool = box.height > CorePanel.height
+            let hasCores = box.height > CorePanel.height
             let head = Rect(box.x, box.y, box.width, box.height - (hasCores ? CorePanel.height : 0))
             let isHigh = head.height >= 66
             let top = Point(box.x + 10, head.centre.y - (isHigh ? 22 : 9))

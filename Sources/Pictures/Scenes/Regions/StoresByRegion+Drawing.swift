@@ -147,7 +147,8 @@ extension StoresByRegion {
             fate = canvas.pick("\(count) is lost", narrow: "lost")
         }
         if update.isLost { ink = .failure }
-        canvas.rect(box, ink == .failure ? .tinted : .outline, ink == .failure ? ink : .rule, radius: 8, key: "box")
+        let fill: Fill = ink == .failure ? .tinted : .outline
+        canvas.rect(box, fill, ink == .failure ? ink : .rule, radius: 8, key: "box")
         let inner = box.inset(canvas.pick(9, narrow: 5), 0)
         let upper = inner.left.moved(0, -7.5)
         let lower = inner.left.moved(0, 8.5)
@@ -160,7 +161,7 @@ extension StoresByRegion {
         let label = canvas.text(fate, at: Point(inner.maxX, upper.y), .small, ink, anchor: .end, maxWidth: 60)
         let value = canvas.text(update.text, at: upper, .bold, ink, maxWidth: inner.width - label.width - 6)
         if update.isLost { canvas.stroke(.line(value.left.moved(-2, 1), value.right.moved(0, 1)), .failure) }
-        let time: String = canvas.pick(timeText(of: update), narrow: timeText(of: update, stamp: "stamp"))
+        let time = canvas.pick(timeText(of: update), narrow: timeText(of: update, stamp: "stamp"))
         canvas.text(time, at: lower, .small, maxWidth: inner.width)
     }
 

@@ -17,7 +17,7 @@ struct SentinelBadges {
         let running = (hosts.filter(isHealthy) + hosts.filter { !isHealthy($0) }).prefix(settings.runningSentinels)
         for host in hosts {
             guard let seat = circle.seat(of: host) else { continue }
-            let isRunning: Bool = running.contains(host)
+            let isRunning = running.contains(host)
             let ink: Ink = isRunning ? .good : .failure
             let (text, box) = label(at: seat, isFirst: host == view.shown.first, on: canvas)
             canvas.group("sentinel-\(host)") {
@@ -33,7 +33,7 @@ struct SentinelBadges {
         guard !canvas.isNarrow, view.shown.count <= 3 else {
             return ("S", Rect(centre: seat.onCircle(radius: circle.radius + 3, turn: 0.875), 16, 16))
         }
-        let centre: Point = isFirst ? seat.moved(-6, -circle.radius - 9) : seat.moved(circle.radius + 30, 6)
+        let centre = isFirst ? seat.moved(-6, -circle.radius - 9) : seat.moved(circle.radius + 30, 6)
         return ("Sentinel", Rect(centre: centre, 62, 18))
     }
 }

@@ -39,7 +39,7 @@ struct ScalerLane: Sendable, Equatable {
     /// How many of a service's servers the present demand leaves without work, on average; nil if none.
     var idleServers: Int? {
         guard case .service = state.target, unitCapacity > 0 else { return nil }
-        let idle: Double = ((state.current.capacity - state.current.demand) / unitCapacity).rounded()
+        let idle = ((state.current.capacity - state.current.demand) / unitCapacity).rounded()
         return idle >= 1 ? Int(idle) : nil
     }
 

@@ -65,7 +65,7 @@ struct MapBox {
         let errors = clients.errorRate ?? 0
         state = !clients.isRunning ? "stopped" : errors > 0 ? "\(TrafficWords.smallShare(errors)) errors" : "no errors"
         if clients.isRunning, errors > 0, canvas.isGraded("success") || canvas.isGraded("errors") {
-            state = errors < 0.5 ? "some errors" : "mostly errors"
+            state = errors < 0.5 ? "some errors" : "many errors"
         }
         if let latency = clients.latencyMs, !canvas.isGraded(scene.map.figure) {
             detail = "\(scene.map.figure) \(Figure.span(ms: latency))"
@@ -116,13 +116,14 @@ struct MapBox {
         if lost > 0 { health = .failing }
         backlog = service.hasBacklog ? service.queued : 0
         let age = canvas.figure(Figure.span(seconds: service.oldestSeconds), of: "age", value: service.oldestSeconds)
+        let latency = isDown ? "" : service.latencyText(in: scene, on: canvas)
         let lines = [
             lost > 0 ? "\(Figure.whole(lost)) lost" : nil,
             service.trouble, service.hasBacklog ? "\(Figure.whole(service.queued)) queued" : nil,
             service.hasBacklog && !service.waitsForCalls ? age.map { "oldest \($0)" } : nil,
             service.hasBacklog || isDown
                 ? nil : service.isJustResized ? "just resized" : "\(Figure.percent(service.busy)) busy",
-            service.waitsForCalls ? "waits for calls" : isDown ? "" : service.latencyText(in: scene, on: canvas),
+            service.waitsForCalls ? "waits for calls" : latency,
         ].compactMap(\.self)
         state = lines[0]
         detail = lines[1]

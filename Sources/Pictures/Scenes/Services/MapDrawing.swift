@@ -86,7 +86,8 @@ struct MapDrawing {
         canvas.stroke(path, ink, isDashed ? .dashed : .solid, width: caller?.isAsync == true ? 2 : width, key: "line")
         if link.rate > 0, !isCut {
             let spacing = min(60, 11 / (link.rate / maxRate).squareRoot())
-            let dots = health == .fine ? Ink.accent : width >= 5 && !isDashed ? .card : ink
+            var dots = width >= 5 && !isDashed ? .card : ink
+            if health == .fine { dots = .accent }
             canvas.flow(path, dots, spacing: spacing, size: dots == .card ? 3 : 5.5, key: "flow")
         }
         if caller?.breaker != nil { drawBreaker(at: lastMiddle(of: route), isOpen: isCut) }
@@ -109,7 +110,7 @@ struct MapDrawing {
 
     private func drawLabel(of link: MapGraph.Link, along route: [Point]) {
         guard let caller = link.caller else { return }
-        let isGraded: Bool = isMeasured(link) && canvas.isGraded("load")
+        let isGraded = isMeasured(link) && canvas.isGraded("load")
         let rate: String? = isGraded ? canvas.figure(link.rateText, of: "load", value: link.rate) : link.rateText
         let wordings = link.wordings(rate: rate, limit: isGraded ? canvas.goal(for: "load")?.limit : nil)
         for lines in wordings {

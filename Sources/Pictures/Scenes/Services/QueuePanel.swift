@@ -21,7 +21,7 @@ struct QueuePanel {
             canvas.text("Unanswered requests at \(service)", at: Point(0, top + 26), .bold, maxWidth: width)
         }
         canvas.rect(lane, .wash, .dim, key: "lane")
-        let unit: Int = FailureHeap.unit(for: misses + others, cells: Self.maxCells)
+        let unit = FailureHeap.unit(for: misses + others, cells: Self.maxCells)
         let groups: [(count: Int, ink: Ink, words: String)] = [
             (others, .accent, listed(otherNames)), (misses, .owner(3), "same query"),
         ].filter { $0.0 > 0 }
