@@ -101,6 +101,7 @@ import Testing
         let scene = try playground().scene(CloudScene.self, parts: ["host", "p", "c", "203.0.113.10"])
         #expect(scene.captionIsFailure)
         #expect(RenderedScene(scene).texts.contains { $0.text == "too open" })
+        #expect(RenderedScene(scene).parts.contains { $0.label == "Database user, too open" })
     }
 
     @Test func anotherHostOnTheAccessListGetsIn() throws {

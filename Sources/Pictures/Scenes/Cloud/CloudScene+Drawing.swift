@@ -19,7 +19,8 @@ extension CloudScene {
         if isOnlySSH { canvas.group("neighbour") { drawNeighbour(on: canvas) } }
         canvas.group("you") { canvas.node(canvas.places.you, "You") }
         for station in stations {
-            let state = isUntried(station) ? "not tried" : obstacle(at: station)?.reason ?? "open"
+            let reason = isUntried(station) ? nil : obstacle(at: station)?.reason
+            let state = reason ?? status(of: station).0
             canvas.part(
                 "station-\(station.rawValue)", name: title(of: station), label: "\(title(of: station)), \(state)",
                 commands: commands(at: station)
