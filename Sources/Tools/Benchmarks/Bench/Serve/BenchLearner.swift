@@ -16,7 +16,7 @@ struct BenchLearner: Sendable {
     static func join(_ count: Int, at server: ServeProcess, lines: @Sendable (Session) throws -> [String]) throws
         -> [Self]
     {
-        let editions = try server.labs().prefix(count).map(server.edition)
+        let editions = try server.labs.prefix(count).map(server.edition)
         let labClass = server.labClass
         let scripts = try Array(0..<count).concurrentMap { number in
             let (edition, name) = (editions[number % editions.count], "learner \(number)")

@@ -18,7 +18,7 @@ enum PacedLesson {
         let server = try ServeProcess(program: setup.program, store: store)
         defer { server.stop() }
         let (count, seconds): (Int, Double) = (setup.scaled(500), setup.scaled(seconds: sampledSeconds))
-        let labs: [LabPlan] = try Array(server.labs().prefix(count)).concurrentMap { id in
+        let labs: [LabPlan] = try Array(server.labs.prefix(count)).concurrentMap { id in
             let edition = try server.edition(of: id)
             return try Session(edition.lab, identity: SessionIdentity(lab: id, learner: "bench")).plan
         }

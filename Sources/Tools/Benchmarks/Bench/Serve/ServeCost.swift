@@ -14,7 +14,7 @@ enum ServeCost {
     static func perInput(_ setup: ServeSetup, store: BenchStore, learnersPerLab: Int) throws -> PerInput {
         let server = try ServeProcess(program: setup.program, store: store)
         defer { server.stop() }
-        let count = setup.scaled(learnersPerLab * (try server.labs().count))
+        let count = setup.scaled(learnersPerLab * server.labs.count)
         let learners = try BenchLearner.join(count, at: server, lines: BenchLearner.ordinary)
         let clients = try learners.map { try $0.client(of: server) }
         let database: ProcessTree? = try store.schema?.processes()
@@ -42,7 +42,7 @@ enum ServeCost {
         defer { server.stop() }
         var (page, playback, files) = (0, 0, 0)
         var cpuSeconds: [String: Double] = [:]
-        for learner in try BenchLearner.join(server.labs().count, at: server, lines: BenchLearner.solution) {
+        for learner in try BenchLearner.join(server.labs.count, at: server, lines: BenchLearner.solution) {
             let (path, client) = (learner.path, try learner.client(of: server))
             if files == 0 { files = try compressedBytes(ofFilesIn: path, client) }
             client.acceptsGzip = true
@@ -88,7 +88,7 @@ enum ServeCost {
             return try client.join("learner \(number)")
         }
         var bytesPerAttempt: [String: Int] = [:]
-        for lab in try server.labs() {
+        for lab in server.labs {
             let start = server.processes.residentBytes
             for (seed, token) in tokens.enumerated() {
                 client.signIn(token)

@@ -8,6 +8,8 @@ import SystemIO
 /// `shardlab serve` with personal links, on loopback and in a process of its own.
 final class ServeProcess: Sendable {
     let port: Int
+    /// The ids of the bundled labs, without those that an earlier version does not have.
+    let labs: [String]
     /// Nil for a version without classes.
     let labClass: LabClass?
     /// The editions of an earlier version's labs, where they differ from the bundled ones.
@@ -22,8 +24,9 @@ final class ServeProcess: Sendable {
 
     /// - Parameter folder: Where it starts. The default has no labs, so that it serves only the bundled ones.
     init(program: URL, store: BenchStore, folder: URL = URL(filePath: "/")) throws {
-        let version = try Self.version(of: program)
-        releasedLabs = LabsFolder.released(version: version)
+        releasedLabs = LabsFolder.released(version: try Self.output(of: program, argument: "--version"))
+        let listing = try Self.output(of: program, argument: "list").split(whereSeparator: \.isWhitespace)
+        labs = LabsFolder.bundled.ids().filter { listing.contains(Substring($0)) }
         let process = Process()
         process.executableURL = program
         process.currentDirectoryURL = folder
@@ -58,24 +61,14 @@ final class ServeProcess: Sendable {
         return try classes.labClass(id: first.id)
     }
 
-    private static func version(of program: URL) throws -> String {
-        guard let result = try? ChildProcess.run(["--version"], executable: program.path) else {
+    private static func output(of program: URL, argument: String) throws -> String {
+        guard let result = try? ChildProcess.run([argument], executable: program.path) else {
             throw PlainError("Cannot run \(program.path).")
         }
         return String(result.output.dropLast())
     }
 
     func stop() { cleanup.run() }
-
-    /// The ids of the bundled labs, without those that an earlier version does not have.
-    func labs() throws -> [String] {
-        guard releasedLabs != nil else { return LabsFolder.bundled.ids() }
-        let client = try ServeClient(port: port)
-        // A name can join only once.
-        _ = try client.join("visitor \(UUID().uuidString.prefix(8))")
-        let catalogue = String(decoding: try client.page("/").body, as: UTF8.self)
-        return LabsFolder.bundled.ids().filter { catalogue.contains("/labs/\($0)") }
-    }
 
     func edition(of lab: String) throws -> LabEdition {
         try PlayableLab.edition((try? releasedLabs?.texts(ofLab: lab)) ?? LabsFolder.bundled.texts(ofLab: lab))

@@ -31,7 +31,7 @@ struct TryCost {
         let server = try ServeProcess(program: program, store: store)
         defer { server.stop() }
         let measured = Mutex<[String: [Measured]]>([:])
-        let learners = try BenchLearner.join(server.labs().count, at: server) { session in
+        let learners = try BenchLearner.join(server.labs.count, at: server) { session in
             let script = try Self.script(session)
             measured.withLock { $0[session.plan.lab.id] = script.measured }
             return script.lines
