@@ -42,6 +42,16 @@ import Testing
         #expect(error?.reason == .tooDeep)
     }
 
+    /// Empty names and an empty innermost document give the smallest size for a depth.
+    @Test func depthIsExactForTheSmallestDocuments() {
+        var document = BSONDocument()
+        for levels in 1...101 {
+            #expect(document.isDeeper(than: levels - 1))
+            #expect(!document.isDeeper(than: levels))
+            document = ["": .document(document)]
+        }
+    }
+
     /// Every byte of a document of all types is changed in turn: an error or another document, never a trap.
     @Test func changedBytesNeverTrap() {
         let document = BSONDocument(

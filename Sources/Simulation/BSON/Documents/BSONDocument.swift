@@ -212,8 +212,7 @@ extension BSONDocument {
 
     /// Whether it has more levels of documents and arrays than this, counting itself. Constant time for a short document.
     package func isDeeper(than levels: Int) -> Bool {
-        guard bytes.count / Self.minLevelBytes >= levels else { return false }
-        return withCursor { Self.isDeeper($0, than: levels) }
+        withCursor { Self.isDeeper($0, than: levels) }
     }
 
     /// The smallest size of a nested document: type, the name's zero byte, length and terminator.
@@ -221,6 +220,7 @@ extension BSONDocument {
 
     private static func isDeeper(_ cursor: BSONCursor, than levels: Int) -> Bool {
         if levels < 1 { return true }
+        guard (cursor.limit - cursor.position) / minLevelBytes >= levels else { return false }
         var cursor = cursor
         while cursor.advance() {
             if cursor.isNested, isDeeper(cursor.nested, than: levels - 1) { return true }
