@@ -36,7 +36,7 @@ extension SessionState {
         {
             error.remedy = "Did you mean :\(words.joined(separator: " "))?"
         }
-        if error.remedy.isEmpty, QueryHints.isCausedByExtendedJSON(error, in: text) {
+        if error.remedy.isEmpty, error.isCausedByExtendedJSON {
             error.remedy = "Wrap pasted Extended JSON in EJSON.deserialize(...), or see help(\"import\")."
             error.hint = nil
         }

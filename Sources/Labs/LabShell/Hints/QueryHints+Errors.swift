@@ -1,4 +1,3 @@
-import QueryLanguage
 import ShellSyntax
 
 extension ShellError {
@@ -10,16 +9,16 @@ extension ShellError {
         error.remedy = ""
         return error
     }
+
+    /// Whether the server has taken a pasted `{ "$oid": ... }` or `{ "$date": ... }` for an operator or a field.
+    ///
+    /// MongoDB names what it has rejected only in its message, and the error may come from a real cluster.
+    package var isCausedByExtendedJSON: Bool {
+        code != nil && message.split(whereSeparator: " '".contains).contains { ["$oid", "$date"].contains($0) }
+    }
 }
 
 extension QueryHints {
-    /// Whether the server has taken a pasted `{ "$oid": ... }` or `{ "$date": ... }` for an operator or a field.
-    package static func isCausedByExtendedJSON(_ error: ShellError, in source: String) -> Bool {
-        guard error.hasCode(.badValue) || error.hasCode(.dollarPrefixedFieldName) else { return false }
-        let code = QueryHints(source)
-        return !code.words.contains("EJSON") && code.keys.contains { ["$oid", "$date"].contains(code[$0]) }
-    }
-
     fileprivate func hint(for error: ShellError) -> String? {
         if let code = error.code { return hint(forCode: code, message: error.message) }
         if error.name == "SyntaxError", let statement { return statement }

@@ -148,6 +148,21 @@ struct UndoTests {
         #expect(remedies == ["Did you mean :\(line)?"])
     }
 
+    @Test(
+        "Pasted Extended JSON gets a suggestion, also when it was pasted into a variable",
+        arguments: [
+            "db.items.find(pasted)", "db.items.insertOne(pasted)",
+            #"db.items.aggregate([{ $project: { day: { "$date": "2020-01-01" } } }])"#,
+        ])
+    func extendedJSON(line: String) throws {
+        var session = try Shop.session()
+        session.type(.command(#"const pasted = { _id: { "$oid": "0123456789abcdef01234567" } }"#))
+        let remedies = session.type(.command(line)).map {
+            if case .error(let error, _) = $0 { error.remedy } else { "" }
+        }
+        #expect(remedies.first?.hasPrefix("Wrap pasted Extended JSON") == true)
+    }
+
     @Test("A line with a syntax error is not an undo step")
     func errors() throws {
         var session = try Shop.session()
