@@ -159,6 +159,16 @@ extension CommandLineTests {
             )
         }
 
+        @Test("A lab with errors is named as the reason, and is not reported as missing")
+        func brokenLab() throws {
+            let shardlab = try Shardlab()
+            _ = try shardlab("run", "sample/shop", "--learner", "ann", "--script", "-", input: insert)
+            #expect(try shardlab("submit", "sample/shop", "--learner", "ann", "-o", "me.jsonl").status == 0)
+            try write(Shardlab.lab.replacing("title:", with: "titel:"), shardlab, to: "own")
+            let output = try shardlab("verify", "me.jsonl", "--labs", "own").output
+            #expect(output.hasPrefix("me.jsonl: refused. Its lab has errors. own/sample/shop.md:"), "\(output)")
+        }
+
         @Test("A file whose replay never ends is refused, and the files beside it get their verdict")
         func endless() throws {
             let shardlab = try Shardlab()

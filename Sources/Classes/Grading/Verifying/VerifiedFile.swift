@@ -99,6 +99,9 @@ package struct VerifiedFile: Codable, Sendable {
             if case .begun = event { title = session.plan.lab.withoutValues(session.plan.lab.title) }
         }
         (verification, gradedBy) = (grading.verification, grading.source)
+        if gradedBy == nil, let problem = editions.problem(with: submission.header.lab) {
+            verification = .refused("Its lab has errors. \(problem.message)", submission)
+        }
         guard verification.accepted else { return }
         (openStep, labTitle) = (finder.result, title)
         fingerprint = recorder.result(for: verification)

@@ -21,6 +21,8 @@ package final class GradingEditions: Sendable {
     private struct Search {
         var editions: [GradingEdition] = []
         var unread: ArraySlice<Source>
+        /// Why the lab cannot be read from the first current source that has errors.
+        var problem: PlainError?
     }
 
     private static let bundled: GradingEditions = GradingEditions(library: .bundled)
@@ -99,6 +101,12 @@ package final class GradingEditions: Sendable {
         return editions(of: lab, until: isWanted).first(where: isWanted)
     }
 
+    /// Why the instructor's lab with this id grades nothing; nil unless it has errors.
+    package func problem(with lab: String) -> PlainError? {
+        _ = edition(of: lab)
+        return searches.withLock { $0[lab]?.problem }
+    }
+
     /// Reads further sources until one has the wanted edition.
     private func editions(of lab: String, until isWanted: (GradingEdition) -> Bool) -> [GradingEdition] {
         // Reading may wait for the store, and a transaction must not wait for this lock meanwhile.
@@ -106,18 +114,21 @@ package final class GradingEditions: Sendable {
             searches.withLock { $0[lab] }
             ?? Search(unread: (sources + library.earlierVersions(lab).map(Self.replaced))[...])
         while !search.editions.contains(where: isWanted), let source = search.unread.popFirst() {
-            guard let found = read(lab, from: source) else { continue }
-            if !search.editions.contains(where: { $0.logic == found.logic }) { search.editions.append(found) }
+            do {
+                guard let found = try read(lab, from: source) else { continue }
+                if !search.editions.contains(where: { $0.logic == found.logic }) { search.editions.append(found) }
+            } catch {
+                if source.earlier == nil { search.problem = search.problem ?? error }
+            }
         }
         searches.withLock { [search] in if search.unread.count < $0[lab]?.unread.count ?? .max { $0[lab] = search } }
         return search.editions
     }
 
-    private func read(_ lab: String, from source: Source) -> GradingEdition? {
-        guard source.ids?.contains(lab) != false, source.labs().hasLab(lab),
-            let texts = try? library.texts(ofLab: lab, in: source.labs()),
-            let edition = try? PlayableLab.edition(texts)
-        else { return nil }
+    private func read(_ lab: String, from source: Source) throws(PlainError) -> GradingEdition? {
+        guard source.ids?.contains(lab) != false, source.labs().hasLab(lab) else { return nil }
+        let texts = try library.texts(ofLab: lab, in: source.labs())
+        let edition = try PlayableLab.edition(texts)
         let current: String =
             switch source.labs().origin {
             case .own: DisplayPath.relative(texts.path)
