@@ -94,6 +94,20 @@ extension CommandLineTests {
             )
         }
 
+        @Test("A script file is UTF-8, or UTF-16 with a byte order mark")
+        func encodings() throws {
+            let shardlab = try Shardlab()
+            let script = "'Ayşe'.toUpperCase()\r\n"
+            for encoding in [String.Encoding.utf8, .utf16LittleEndian] {
+                try shardlab.folder.write(Array(try #require(("\u{FEFF}" + script).data(using: encoding))), to: "a.js")
+                let output = try shardlab("run", "sample/shop", "--script", "a.js").output
+                #expect(output.contains("> 'Ayşe'.toUpperCase()\nAYŞE\n"), "\(output)")
+            }
+            try shardlab.folder.write(Array("'Ay".utf8) + [0xFE] + Array("e'".utf8), to: "a.js")
+            let error = try shardlab("run", "sample/shop", "--script", "a.js").error
+            #expect(error == "shardlab: a.js is not encoded as UTF-8. Save it as UTF-8.\n")
+        }
+
         @Test("A script may be a named pipe, and may load others")
         func pipes() throws {
             let shardlab = try Shardlab()

@@ -1,3 +1,4 @@
+import DataFiles
 import Foundation
 import SystemIO
 
@@ -44,8 +45,8 @@ final class ScriptLines: LineSource {
             return
         }
         defer { close(file) }
-        guard let text = String(validating: bytes.rest(), as: UTF8.self) else {
-            throw PlainError("\(path) is not valid UTF-8.")
+        guard let text = TextDecoding.text(of: bytes.rest()) else {
+            throw PlainError("\(path) is not encoded as UTF-8. Save it as UTF-8.")
         }
         self.init(text: text)
     }
