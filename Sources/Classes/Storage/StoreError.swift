@@ -13,6 +13,7 @@ package enum StoreError: UserError, Hashable {
     /// Something other than an input cannot be written.
     case noRoom(path: String, detail: String)
     case unusable(path: String, detail: String)
+    case readOnly(path: String, detail: String)
     case busy(path: String)
     /// The folder's file system refuses locks.
     case unlockable(folder: String, detail: String)
@@ -62,7 +63,7 @@ package enum StoreError: UserError, Hashable {
             "Cannot write \(path) (\(detail)). Free some disk space and try again, or choose another --data-dir."
         case .unlockable(let folder, let detail):
             "Cannot lock files in \(folder) (\(detail)), so two processes could overwrite each other's work. Choose a folder on another file system with --data-dir."
-        case .unusable(let path, let detail):
+        case .unusable(let path, let detail), .readOnly(let path, let detail):
             "Cannot use \(path) (\(detail)). Check its permissions, or choose another --data-dir."
         case .busy(let path):
             "Timed out waiting for another program to unlock \(path). Close that program and try again."

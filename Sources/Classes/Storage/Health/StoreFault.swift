@@ -31,7 +31,7 @@ package enum StoreFault: String, Sendable, CaseIterable {
         case .newer: self = .newerSchema
         case .busy: self = .blocked
         case .unreachable: self = .unreachable
-        case .unusable(_, let detail) where detail.contains("readonly"): self = .readOnly
+        case .readOnly: self = .readOnly
         default: self = .other
         }
     }

@@ -15,6 +15,7 @@ extension StoreError {
         let detail = error.message ?? "SQLite error \(error.resultCode.rawValue)"
         switch error.resultCode {
         case .SQLITE_READONLY where error.extendedResultCode == .SQLITE_READONLY_DBMOVED: self = .replaced(path: path)
+        case .SQLITE_READONLY: self = .readOnly(path: path, detail: detail)
         case .SQLITE_IOERR where Self.isJournalReadOnly(path), .SQLITE_CANTOPEN where Self.isJournalReadOnly(path):
             self = .unusable(path: ProgressFile.journal(path), detail: "permission denied")
         case .SQLITE_IOERR where Self.isWriteFailure(error.extendedResultCode):

@@ -11,17 +11,16 @@ struct BlockRun {
 
     /// An `output` block may also have an error as the shell shows it, below its line of code.
     var hasExpectedOutput: Bool {
-        let rendered = effects.joined().map { effect in
-            if case .error(let error, let source) = effect {
-                Effect.output(error.rendered(source: source))
-            } else {
-                effect
-            }
-        }
-        let withoutHints = rendered.printedText.split(separator: "\n", omittingEmptySubsequences: false)
-            .filter { !$0.hasPrefix("Hint: ") }.joined(separator: "\n")
-        return expected.map { $0.matches(rendered.printedText) || $0.matches(withoutHints) || $0.matches(printed) }
-            ?? true
+        guard let expected else { return true }
+        return [rendered(keepsHints: true), rendered(keepsHints: false), printed].contains { expected.matches($0) }
+    }
+
+    private func rendered(keepsHints: Bool) -> String {
+        effects.joined().map { effect -> Effect in
+            guard case .error(var error, let source) = effect else { return effect }
+            if !keepsHints { error.hint = nil }
+            return .output(error.rendered(source: source))
+        }.printedText
     }
 
     var unexpectedError: (command: RouteCommand, text: String)? {
