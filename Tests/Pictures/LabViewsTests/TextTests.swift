@@ -24,7 +24,7 @@ import Wording
 
     @Test(arguments: [
         ("abc", 3), ("東京", 4), ("e\u{301}", 1), ("👍", 2), ("é", 1), ("", 0), ("\u{1B}[1;31mred\u{1B}[0m", 3),
-        ("한국", 4), ("→█", 2), ("✅", 2), ("⚡", 2), ("\u{7}", 0),
+        ("한국", 4), ("→█", 2), ("✅", 2), ("⚡", 2), ("\u{7}", 0), ("🇹🇷", 2), ("किताब", 5), ("👍🏽", 2),
     ])
     func widthCountsCells(text: String, cells: Int) {
         #expect(TextWidth.of(text) == cells)

@@ -20,11 +20,11 @@ package enum TextWidth {
         return width
     }
 
-    /// Combining marks take no cells.
+    /// Combining marks take no cells. A flag, or an emoji of several parts, takes two.
     static func of(_ character: Character) -> Int {
         let scalars = character.unicodeScalars
         if scalars.contains("\u{FE0F}") { return 2 }
-        return scalars.map(cells).max() ?? 0
+        return min(scalars.map(cells).reduce(0, +), 2)
     }
 
     /// `wcwidth` knows only ASCII in the default locale, and the user's may not be installed.
