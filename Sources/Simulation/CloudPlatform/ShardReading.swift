@@ -35,8 +35,7 @@ struct ShardReading {
         hasMaintenance = copied != nil || isBuildingIndex
         let acting = cluster.shards[shard.slot].acting
         hasFullDiskFault = cluster.network.hasFullDisk(.member(.shard(shard), member ?? acting))
-        var overhead = copied ?? 0
-        stored.forEachValue { overhead += $0.totalIndexBytes + $0.freeBytes(on: member ?? acting) }
+        let overhead = (copied ?? 0) + stored.overheadBytes(on: member ?? acting)
         fileBytes = bytes + (cluster.topology.keepsFileSizes ? overhead : documents * Self.legacyIndexBytes)
         chunks = Int64(cluster.catalog.collections.chunkCount(on: shard))
     }

@@ -91,6 +91,13 @@ extension NamespaceMap<StoredCollection> {
         }
         return totals
     }
+
+    /// The indexes and the free space in a member's files.
+    package func overheadBytes(on member: Int) -> Int64 {
+        var bytes: Int64 = 0
+        forEachValue { bytes += $0.totalIndexBytes + $0.freeBytes(on: member) }
+        return bytes
+    }
 }
 
 extension NamespaceMap: Sequence {
