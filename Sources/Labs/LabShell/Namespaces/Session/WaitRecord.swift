@@ -46,8 +46,8 @@ extension SandboxPointer {
 
     private func loadCount(_ name: String) -> Double { fact("load." + name)?.double ?? 0 }
 
-    /// `409 batches, 40.9 M documents, 0 failed, p95 4.2 s; 52 chunks moved`, or `2,927 requests answered, 3 failed`, and
-    /// then elections and faults.
+    /// `409 batches, 40.9 M documents, 0 failed, p95 4.2 s over the whole wait; 52 chunks moved`, or
+    /// `2,927 requests answered, 3 failed`, and then elections and faults.
     fileprivate func summary(since start: WaitRecord.Start, stating stated: Micros?) -> String {
         var parts: [String] = []
         let batches = loadCount("batches") - start.batches
@@ -56,7 +56,9 @@ extension SandboxPointer {
             let window: BSONDocument = ["since": .date(VirtualDate.ms(start.time)), "until": .date(date)]
             var text =
                 "\(plural(batches, "batch", "batches")), \(Self.magnitude(loadCount("documents") - start.documents)) documents, \(NumberText.text(failed)) failed"
-            if let p95 = fact("load.p95", [.document(window)])?.double { text += ", p95 \(Unit.text(p95, "s"))" }
+            if let p95 = fact("load.p95", [.document(window)])?.double {
+                text += ", p95 \(Unit.text(p95, "s")) over the whole wait"
+            }
             parts.append(text)
         }
         if let requests = requestsText(requestCounts - start.requests) { parts.append(requests) }
