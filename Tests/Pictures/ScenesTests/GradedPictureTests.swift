@@ -130,6 +130,14 @@ struct GradedPictureTests {
         #expect(markup.contains(#"sentinel-1-box" class="tinted k-good""#))
     }
 
+    @Test func sentinelsThatShareAHostAreCounted() throws {
+        var playground = Playground()
+        try playground.run(#"databases.create({ name: "sessions", engine: "redis", replicas: 2, sentinels: 5 })"#)
+        let badges = texts(playground.scene(ReplicasScene.self, parts: ["sessions"]))
+        #expect(badges.count { $0 == "2 Sentinels" } == 2)
+        #expect(badges.count { $0 == "Sentinel" } == 1)
+    }
+
     @Test func idleServersAreCounted() throws {
         var playground = Playground()
         try playground.run(

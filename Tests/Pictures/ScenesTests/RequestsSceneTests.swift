@@ -139,6 +139,21 @@ struct RequestsSceneTests {
         #expect(RenderedScene(scene, options: options).texts.map(\.text).contains(outcome))
     }
 
+    @Test(arguments: [(limit: 0.5, isSlow: true), (limit: 60.0, isSlow: false)])
+    func theGoalOfAPoolsLoadJudgesItsRequests(limit: Double, isSlow: Bool) throws {
+        let scene = try scene(
+            after: """
+                pools.create("app", { replicaSet: "shard-01", maxPoolSize: 1 })
+                pools.run({ name: "reports-1", pool: "app", clients: 20, readWork: "100ms", duration: "9s" })
+                wait("6s")
+                """)
+        var goal = SceneGoal(figure: "2 s", label: "", limitText: "", limit: limit, isMet: false, measure: "reports")
+        goal.unit = "s"
+        var options = RenderOptions()
+        options.goals = [goal]
+        #expect(RenderedScene(scene, options: options).texts.contains { $0.text.hasSuffix(", slow") } == isSlow)
+    }
+
     @Test func anAnswerThatComesTooLate() throws { try expectGolden(try scene(after: Self.coldCache), "requests") }
 
     @Test(arguments: [(0.0, 0), (0.2, 1), (0.5, 3), (0.9, 5), (1, 6)])

@@ -78,7 +78,7 @@ extension TrafficSnapshot.Failures {
         case .overloaded: ("hit a full queue", "they arrive at a full queue")
         case .noServer: ("found no server", "the balancer has no healthy server left")
         case .notFound: ("had an unknown path", "no route or endpoint matches their path")
-        case .sessionLost: ("requests had no session", "users reach a server that does not have their session")
+        case .sessionLost: ("had no session", "users reach a server that does not have their session")
         case .storeDown: ("found the store down", "the session store does not answer")
         case .breakerOpen: ("stopped by the breaker", "the circuit breaker stopped them while it was open")
         case .exhausted: ("had no connection", "the clients have no connections left")

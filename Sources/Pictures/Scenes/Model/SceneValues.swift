@@ -120,6 +120,8 @@ package struct SceneGoal: Sendable, Hashable {
     /// Such as "at least 25 %".
     package var limitText: String
     package var limit: Double
+    /// That of `limit`.
+    package var unit: String = ""
     package var isMet: Bool
     package var isMinimum: Bool = false
     /// Whether `limitText` is only the figure 0.

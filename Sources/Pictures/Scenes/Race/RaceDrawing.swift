@@ -32,7 +32,7 @@ struct RaceDrawing {
             let longest = changes.filter { $0.collection == name }.map { TextStyle.small.width(of: $0.text) }.max()
             return min(max(longest ?? 0, 100), names.count == 1 ? 340 : 220) + 22
         }
-        let room = max(720 - widths.reduce(0, +), scene.lanes.count == 1 ? 340 : 490)
+        let room = max(720 - widths.reduce(0, +), scene.lanes.count == 1 ? 340 : 472)
         laneArea = canvas.pick(Rect(48, 30, room, 36), narrow: Rect(0, 28, 352, 18 * Double(scene.lanes.count) + 4))
         for width in widths { columns.append(Rect((columns.last?.maxX ?? laneArea.maxX) + 18, 30, width, 36)) }
     }

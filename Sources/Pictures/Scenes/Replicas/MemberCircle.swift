@@ -60,9 +60,11 @@ struct MemberCircle {
         }
         if seats.count == 3, seat == seats[2] { return .lane(start, seat.moved(-radius - 4, 14), bend: 26) }
         if seats.count == 3, seat == seats[1], start.y > Self.centre.y + 1 {
-            // Next to the clients, the lane would seem to start at the box that it passes.
-            let (x, y): (Double, Double) = (start.x + 36, seat.y + 8)
-            return .rounded([start, Point(x, start.y), Point(x, y), Point(seat.x - radius - 6, y)])
+            // It passes below the first member, because it would seem to join another client's lane to that one.
+            let turn = Point(seat.x - 46, seats[2].y + 14)
+            let straight = turn.moved(-20, 0)
+            let rise = [straight, turn, Point(turn.x, seat.y + 62), seat.moved(-15, radius + 2)]
+            return Path.lane(start, straight, bend: 26) + Path.rounded(rise)
         }
         if seats.count == 3 || seat == seats.first || seat == seats.last {
             return .lane(start, seat.moved(-radius - 7, 0), bend: 26)

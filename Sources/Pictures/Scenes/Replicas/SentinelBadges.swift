@@ -11,15 +11,16 @@ struct SentinelBadges {
     let circle: MemberCircle
 
     func draw(on canvas: Canvas) {
-        guard let settings = view.failoverSettings, settings.sentinels <= view.shown.count else { return }
-        let hosts = view.shown.prefix(settings.sentinels)
+        guard let settings = view.failoverSettings, !view.shown.isEmpty else { return }
+        let hosts = (0..<settings.sentinels).map { view.shown[$0 % view.shown.count] }
         let isHealthy = { (host: Int) in view.group.members[host].condition == .normal }
-        let running = (hosts.filter(isHealthy) + hosts.filter { !isHealthy($0) }).prefix(settings.runningSentinels)
-        for host in hosts {
+        let stopped = (hosts.filter(isHealthy) + hosts.filter { !isHealthy($0) }).dropFirst(settings.runningSentinels)
+        for host in view.shown.prefix(settings.sentinels) {
             guard let seat = circle.seat(of: host) else { continue }
-            let isRunning = running.contains(host)
+            let isRunning = !stopped.contains(host)
             let ink: Ink = isRunning ? .good : .failure
-            let (text, box) = label(at: seat, isFirst: host == view.shown.first, on: canvas)
+            let (text, box) = label(
+                of: hosts.count { $0 == host }, at: seat, isFirst: host == view.shown.first, on: canvas)
             canvas.group("sentinel-\(host)") {
                 canvas.rect(box, .tinted, ink, radius: 9, key: "box")
                 canvas.text(text, at: box.centre, .small, ink, anchor: .middle, maxWidth: box.width)
@@ -29,11 +30,13 @@ struct SentinelBadges {
     }
 
     /// Of three members, the first has room above it, and the others to their right.
-    private func label(at seat: Point, isFirst: Bool, on canvas: Canvas) -> (text: String, box: Rect) {
+    private func label(of count: Int, at seat: Point, isFirst: Bool, on canvas: Canvas) -> (text: String, box: Rect) {
         guard !canvas.isNarrow, view.shown.count <= 3 else {
-            return ("S", Rect(centre: seat.onCircle(radius: circle.radius + 3, turn: 0.875), 16, 16))
+            let centre = seat.onCircle(radius: circle.radius + 3, turn: 0.875)
+            return count == 1 ? ("S", Rect(centre: centre, 16, 16)) : ("\(count) S", Rect(centre: centre, 28, 16))
         }
-        let centre = isFirst ? seat.moved(-6, -circle.radius - 9) : seat.moved(circle.radius + 30, 6)
-        return ("Sentinel", Rect(centre: centre, 62, 18))
+        let width = count == 1 ? 62.0 : 82
+        let centre = isFirst ? seat.moved(-6, -circle.radius - 9) : seat.moved(circle.radius + width / 2 - 1, 6)
+        return (count == 1 ? "Sentinel" : "\(count) Sentinels", Rect(centre: centre, width, 18))
     }
 }

@@ -60,7 +60,9 @@ package struct RequestsScene: Scene {
         let source = sources.count { Self.stem(of: $0) == stem } == 1 ? stem : request.source
         if request.operation.isEmpty { return source }
         if sources.count == 1 || source == request.operation { return request.operation }
-        let hasOneOperation = sample.requests.allSatisfy { $0.operation == request.operation }
+        let hasOneOperation = sample.requests.allSatisfy {
+            $0.source != request.source || $0.operation == request.operation
+        }
         return hasOneOperation ? source : "\(source) \(request.operation)"
     }
 
@@ -74,10 +76,12 @@ package struct RequestsScene: Scene {
         if canvas.isNarrow { canvas.ownBounds = WaterfallDrawing.narrowBounds }
         guard !sample.requests.isEmpty else { return canvas.placeholder(caption) }
         let maxLines = WaterfallDrawing.maxLines(in: canvas.layout)
-        let missed: [SceneGoal] = (TrafficSnapshot.figures + ["latency"]).filter(canvas.misses).compactMap(canvas.goal)
         var judged: [RequestRow] = self.rows
-        if let milliseconds = missed.first?.limit {
-            for index in judged.indices { judged[index].maxSeconds = milliseconds / 1_000 }
+        for index in judged.indices {
+            // The latency of a pool's load is named after that load.
+            let measures = TrafficSnapshot.figures + ["latency", Self.stem(of: judged[index].request.source)]
+            guard let goal = measures.first(where: canvas.misses).flatMap(canvas.goal) else { continue }
+            judged[index].maxSeconds = goal.unit == "s" ? goal.limit : goal.limit / 1_000
         }
         let rows = Waterfall.rows(of: judged, maxLines: maxLines)
         canvas.views(count: rows.count) { opened, ids in

@@ -4,7 +4,7 @@ import SimKernel
 import Wording
 
 extension DemandChart {
-    private static let maxActionMarks = 14
+    private static let maxActionMarks = 28
 
     /// The scaler's maximum where it is in view, the step's goal, and the size after the step's solution.
     func drawLimits(of lane: ScalerLane, labels: inout ChartLabels) {

@@ -54,7 +54,7 @@ package struct ScalingSnapshot: Sendable, Equatable {
 }
 
 extension ElasticStore {
-    private static let maxActionsShown = 48
+    private static let maxActionsShown = 96
 
     /// The targets that have a scaler, with its name, and the nodes if an elastic run has started.
     package var scaledTargets: [(target: ScalingTarget, name: String)] {
