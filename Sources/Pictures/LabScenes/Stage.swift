@@ -30,7 +30,9 @@ package struct Stage: Sendable {
     private let isDemo: Bool
     private var handles: [SceneHandle]
     /// The scene of the sandbox as it is now.
-    private let present: any Scene
+    package let present: any Scene
+    /// The scene at the end of the previous try.
+    package var previous: (any Scene)?
 
     /// - Parameter kind: A scene that the learner has chosen instead of the step's.
     package init(_ session: Session, verdicts: [Verdict], kind: String? = nil) {
@@ -121,6 +123,7 @@ package struct Stage: Sendable {
         options.goals = goals
         options.handles = handles
         options.present = present
+        options.previous = previous
         if options.isOnStage {
             // On a phone, the tasks are out of view. A projector has the same layout.
             options.showsGoalFigures = options.layout == .narrow && !isDemo
@@ -151,6 +154,7 @@ extension Stage {
             focus.hidesPlans = session.step.parts.contains(Focus.noPlans)
             focus.since = session.secondsBeforeStep
             focus.reach = session.handles.map(\.reach).max() ?? 0
+            if session.state.tries.current != nil { focus.end = session.state.now.inSeconds }
             // The setup of a free sandbox can run the user's own query.
             let showsSetup = session.plan.lab.path.isEmpty && type.kind == IndexScene.kind
             focus.start = showsSetup ? sandbox.start : session.stepStartSandbox.now
@@ -178,6 +182,7 @@ extension SceneGoal {
         self.init(
             figure: quantity.figure, label: quantity.label, limitText: quantity.limitText, limit: quantity.limit,
             isMet: quantity.isMet, measure: quantity.measure)
+        unit = quantity.unit
         isMinimum = quantity.isMinimum
         hasZeroTarget = quantity.hasZeroTarget
         (taskText, progress) = (quantity.sentence, quantity.progress)

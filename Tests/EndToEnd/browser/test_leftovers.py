@@ -61,9 +61,11 @@ def test_the_cards_move_only_forward(learner):
     person.open(PATH)
     person.press("Run line 1")
     expect(page.locator("#timeline .time-chart")).to_be_visible()
+    person.press("Continue")
+    expect(person.card).to_contain_text("The first item")
+    expect(page.locator("#timeline .time-chart")).to_have_count(0)
     person.type("db.items.insertOne({ _id: 1 })")
     expect(person.card).to_contain_text("The second item")
-    expect(page.locator("#timeline .time-chart")).to_have_count(0)
 
     person.type("db.orders.insertOne({})")
     expect(page.locator("#constraints.broken")).to_be_visible()

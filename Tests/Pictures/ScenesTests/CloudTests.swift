@@ -186,6 +186,8 @@ import Testing
         #expect(texts.count { $0.contains(" chunk") } == 3)
         playground.expectUsable(scene)
         var options = RenderOptions()
+        options.previous = scene
+        #expect(RenderedScene(scene, options: options).markup.source.contains("previous"))
         options.isInteractive = true
         let slider = SceneHandle.Slider(
             name: "at", label: "Order", unit: "min", range: 5...45, value: 20, text: "20", secondsPerUnit: 60)

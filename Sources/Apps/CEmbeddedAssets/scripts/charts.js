@@ -37,7 +37,7 @@ function hideCoveredTicks(box) {
 }
 
 /** The only value of a chart stands beside its time, and several are a list. */
-function draw(box, share) {
+function draw(box, share, showsValue = true) {
   box.querySelector('.cursor')?.remove()
   const reading = share === null ? null : nearest(box, share)
   if (!reading) {
@@ -48,7 +48,7 @@ function draw(box, share) {
     const [colour, ...name] = row.split(' ')
     return { colour, text: [name.join(' '), reading.values[index]].filter(Boolean).join(': ') }
   })
-  const label = [reading.label, series.length === 1 && reading.values[0]].filter(Boolean).join(' · ')
+  const label = [reading.label, showsValue && series.length === 1 && reading.values[0]].filter(Boolean).join(' · ')
   const cursor = element('div', reading.share > 0.5 ? 'cursor late' : 'cursor', element('b', '', label))
   const rows = series.map(({ colour, text }) => element('span', colour, text))
   if (rows.length > 1) cursor.append(element('div', '', ...rows))
@@ -72,7 +72,9 @@ function followSlider(box) {
     return
   }
   const share = slider.value / slider.max || 0
-  draw(box, share)
+  // At rest, the value of one moment would compete with the task's figure.
+  const isAtRest = document.querySelector('#sandbox[data-state=now], #caption > .graded') !== null
+  draw(box, share, !isAtRest || slider === document.activeElement)
   for (const marker of box.querySelectorAll('.marker')) {
     marker.classList.toggle('reached', Number.parseFloat(marker.getAttribute('x')) <= 100 * share)
   }

@@ -401,11 +401,11 @@ if (stage && !stage.querySelector('#timeline form')) {
   let pointer = null
   let card = null
   document.addEventListener('card:change', () => {
-    // A task is about the sandbox, so the copy that an earlier card has played leaves the stage.
+    // Tasks and commands are about the sandbox, so the copy that an earlier card has played leaves the stage.
     const earlierCard = card
     card = document.querySelector('#text [aria-current="step"]')
-    const isNewTask = card !== earlierCard && card?.matches('[data-kind=task], :has(#controls)')
-    if (isNewTask && isFork() && stage.dataset.state === 'paused' && !byId('player').hasAttribute('data-try')) showPresent()
+    const usesSandbox = card !== earlierCard && card?.matches('[data-kind=task], :has(#controls, .lines)')
+    if (usesSandbox && isFork() && stage.dataset.state === 'paused' && !byId('player').hasAttribute('data-try')) showPresent()
     const earlier = pointer
     pointer = document.querySelector('#text [aria-current="step"] [data-spotlight]')
     if (!pointer || pointer === earlier) return

@@ -41,7 +41,7 @@ extension Session {
     ///   - block: The number of that run's block.
     package func shownRun(in verdicts: [Verdict], keeping kept: Int? = nil, block: Int? = nil) -> ShownRun? {
         // The recording of a demo would have to store a run for each try.
-        let isTried: Bool = state.tries.current != nil && plan.mode != .demo
+        let isTried = (state.tries.current != nil || hasJustTestedFunction) && plan.mode != .demo
         guard showsAdvice || isTried || records[current].score.passed, !hidesCase || knowsCause, scenarioWarning == nil,
             !hasOpenPrediction
         else { return nil }
@@ -59,6 +59,14 @@ extension Session {
             return nil
         }
         return step.checks.indices.compactMap { shownRun(ofCheck: $0 + 1, in: verdicts, hasFailed: false) }.last
+    }
+
+    /// Whether the last input has run the test of a function exercise, which gets a verdict at once, like a try.
+    package var hasJustTestedFunction: Bool {
+        guard case .exercise(let number, _)? = journal.lines.last?.input,
+            let exercise = step.exercises[number: number], !exercise.isQuery
+        else { return false }
+        return lastResult(of: exercise)?.hasError == false
     }
 
     /// A learner who has started on the task without making an optional prediction has skipped it.

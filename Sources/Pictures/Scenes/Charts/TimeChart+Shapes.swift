@@ -17,7 +17,7 @@ extension TimeChart {
             <svg viewBox="0 0 1000 1000" preserveAspectRatio="none">
               <path class="plot-rule" d="\(rules)"/>
               \(markerLines)\(missed)\(if: !data.isEmpty, "\(goal)")\(previousLine)\(drawn)
-            </svg>\(previousName)
+            </svg>\(previousLabel)
             \(if: !lanes.isEmpty, "<svg y=\"100%\">\(lanes.indices.map(lane))</svg>")
             """
     }
@@ -30,7 +30,7 @@ extension TimeChart {
     }
 
     /// It stands where the two tries differ most, on the side that faces away from the current one.
-    private var previousName: Markup? {
+    private var previousLabel: Markup? {
         guard let previous, let own = data.lines.first else { return nil }
         func gap(_ point: ChartData.Point) -> Double { point.y - (value(of: own, at: point.x) ?? point.y) }
         guard let point = previous.points.max(by: { abs(gap($0)) < abs(gap($1)) }), gap(point) != 0 else { return nil }

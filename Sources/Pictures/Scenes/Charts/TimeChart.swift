@@ -75,10 +75,12 @@ package struct TimeChart: Sendable {
         }
     }
 
+    static let previousName: String = "previous try"
+
     /// The chart with the line of the previous try, on a scale that goes at least as high as `reach`.
     package func comparing(with points: [ChartData.Point], reach: Double) -> TimeChart {
         var chart = TimeChart(data, size: size, axis: axis, reach: reach)
-        let line = ChartData.Line(name: "previous try", points: points.filter { $0.x <= axis.end })
+        let line = ChartData.Line(name: Self.previousName, points: points.filter { $0.x <= axis.end })
         chart.previous = line.points.count > 1 ? line : nil
         return chart
     }

@@ -6,6 +6,7 @@ import Wording
 /// The batch times above a lane for each shard, which shows its CPU and ends with its data.
 struct LoadTestDrawing {
     private let run: LoadTestSnapshot
+    private let previous: LoadTestSnapshot?
     private let canvas: Canvas
     private let grid: ChartGrid
     private let minutes: Int
@@ -16,11 +17,13 @@ struct LoadTestDrawing {
     init(run: LoadTestSnapshot, canvas: Canvas) {
         self.run = run
         self.canvas = canvas
+        previous = (canvas.options.previous as? LoadTestScene)?.run
+        let slowest = [run, previous].compactMap { $0?.durations.max(from: run.began) }.reduce(16, max)
         minutes = max(70, (run.minute(run.end) + 7) / 10 * 10)
         grid = ChartGrid(
             area: Rect(62, 20, canvas.pick(490, narrow: 280), canvas.bounds.height - 178),
             axis: ChartAxis(0...Double(60 * minutes), labels: .minutes(since: 0)),
-            top: ChartGrid.roundedUp(max(run.durations.max(from: run.began) ?? 0, 16)))
+            top: ChartGrid.roundedUp(slowest))
     }
 
     private var plot: Rect { grid.area }
@@ -47,8 +50,7 @@ struct LoadTestDrawing {
         canvas.named(["batches"], drawBatches)
         grid.drawTicks(on: canvas, label: grid.axis.label)
         canvas.text(
-            "CPU of each shard (red: full, and too slow)", at: Point(plot.x, plot.maxY + 35), .bold,
-            maxWidth: plot.width)
+            "CPU of each shard (red: full, and too slow)", at: Point(0, plot.maxY + 35), .bold, maxWidth: plot.maxX)
         canvas.textIfFree("Data (no indexes)", at: Point(plot.maxX + 14, plot.maxY + 35), .bold)
         let lanes = Rect(plot.x, plot.maxY + 46, plot.width, 112).rows(min(max(run.shards.count, 4), 6), gap: 3)
         // The handles come first, so that the lanes' figures give way to their labels. The shards' names do not.
@@ -109,7 +111,19 @@ struct LoadTestDrawing {
                 "\(slow) of \(batches.count) were slower", at: Point(plot.maxX + 14, level + 17), .small,
                 canvas.misses("batchTime") ? .failure : .dim)
         }
+        if let previous { drawPrevious(previous, beside: points) }
         canvas.stroke(.line(points), .accent, width: 2)
+    }
+
+    /// Its label stands where it is farthest from the current line.
+    private func drawPrevious(_ previous: LoadTestSnapshot, beside current: [Point]) {
+        let points = samples(of: previous.durations).map { Point($0.x, grid.y($0.value)) }
+        canvas.stroke(.line(points), .dim, width: 1.2, key: "previous")
+        let gaps = zip(points, current).map { (point: $0, gap: $0.y - $1.y) }.filter { abs($0.gap) > 4 }
+        _ = gaps.sorted { abs($0.gap) > abs($1.gap) }.contains { point, gap in
+            let place = point.moved(0, gap < 0 ? -8 : 10)
+            return canvas.textIfFree(TimeChart.previousName, at: place, .small, .dim, anchor: .middle)
+        }
     }
 
     private func draw(_ shard: LoadTestSnapshot.Shard, in lane: Rect, _ ink: Ink) {

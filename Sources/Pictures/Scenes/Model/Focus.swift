@@ -11,6 +11,8 @@ package struct Focus: Sendable, Hashable {
 
     /// The last moment to which a handle can be dragged, in seconds since `start`. A time axis reaches it.
     package var reach: Double = 0
+    /// The virtual second at which the current try ends. Its earlier moments have the same time axis.
+    package var end: Double = 0
 
     /// Whether the scene leaves out injected faults.
     package var showsOnlySymptoms = false

@@ -30,6 +30,8 @@ package struct RenderOptions: Sendable, Equatable {
     @ComparedScene package var target: (any Scene)?
     /// The scene of the sandbox on which commands run, while another moment or a copy is drawn.
     @ComparedScene package var present: (any Scene)?
+    /// The scene at the end of the previous try. A scene that is a chart over time draws its line in grey.
+    @ComparedScene package var previous: (any Scene)?
     /// Menus leave out commands that call one of these methods, such as "sh.addShard".
     package var hiddenMethods: [String] = []
 

@@ -70,6 +70,8 @@ struct DemandChart {
             canvas.stroke(.line(shape.planned), shape.lane.ink, .dashed)
             canvas.stroke(.line(shape.demand), shape.lane.index == 0 ? .text : .dim, width: 1.8)
         }
+        let previous = (canvas.options.previous as? ScalersScene)?.lanes.first.map { LaneShapes($0, self) }
+        if let previous { canvas.stroke(.line(previous.stairs), .dim, width: 1.5, key: "previous") }
         for shape in shapes { canvas.stroke(.line(shape.stairs), shape.lane.ink, width: 3) }
         for shape in shapes { canvas.stroke(shape.shortStairs, harm, width: 4.5) }
         let past = Rect(plot.x, plot.y, fadedUntil - plot.x, strip.maxY - plot.y)
@@ -81,7 +83,7 @@ struct DemandChart {
         }
         drawDeadline(on: canvas)
         drawLoadNames(on: canvas)
-        drawLabels(of: shapes, on: canvas)
+        drawLabels(of: shapes, previous: previous, on: canvas)
         if scene.options.showsMoves { drawMoves(of: shapes[0], on: canvas) }
     }
 
@@ -130,7 +132,7 @@ struct DemandChart {
         }
     }
 
-    private func drawLabels(of shapes: [LaneShapes], on canvas: Canvas) {
+    private func drawLabels(of shapes: [LaneShapes], previous: LaneShapes?, on canvas: Canvas) {
         var labels = ChartLabels(canvas, plot: plot)
         labels.avoid(line: grid.level(0))
         if scene.options.showsMoves {
@@ -149,6 +151,7 @@ struct DemandChart {
             }
         }
         for shape in shapes { drawCounts(of: shape, labels: labels) }
+        if let previous { labels.place(TimeChart.previousName, at: previous.labels(beside: shapes[0]), .small, .dim) }
         for shape in shapes { drawLegend(of: shape, labels: labels) }
         labelFailures(of: shapes, on: canvas)
     }

@@ -58,9 +58,10 @@ package struct ScalersScene: Scene {
         let stepStart = max(focus.start, 0).inSeconds
         // The margin leaves room for a label, and for a try that runs a little longer.
         let reach = stepStart + 1.08 * options.reach
-        let needed = (shown.map(\.horizon) + [now]).reduce(start, max) - start
+        let end = max(now, focus.end)
+        let needed = (shown.map(\.horizon) + [end]).reduce(start, max) - start
         let usualEnd = start + 60 * (Self.spans.first { $0 * 60 >= needed } ?? needed / 60)
-        let window = start...(options.reach > 0 && reach >= now ? reach : usualEnd)
+        let window = start...(options.reach > 0 && reach >= end ? reach : usualEnd)
         lanes = shown.enumerated().map {
             ScalerLane(
                 $1, index: $0, showsUsable: options.showsUsable,
@@ -156,7 +157,7 @@ package struct ScalersScene: Scene {
     package func draw(on canvas: Canvas, target: ScalersScene?) {
         guard !lanes.isEmpty else { return canvas.placeholder("There are no servers or nodes to scale yet.") }
         ScalerHeader(scene: self).draw(on: canvas)
-        let minTop: Double = canvas.extent(of: .demand, needed: 0)
+        let minTop: Double = canvas.extent(of: .demand, needed: (canvas.options.previous as? Self)?.highestValue ?? 0)
         let fixedTop = fixedTop(for: canvas.options.handles)
         let chart = DemandChart(self, target: target, minTop: minTop, fixedTop: fixedTop, layout: canvas.layout)
         chart.draw(on: canvas)

@@ -178,7 +178,7 @@ final class LabPage {
 
     private(set) lazy var stage: Stage =
         checkPicture?.stage ?? endOfShownStep?.stage(kind: nil)
-        ?? Stage(live.shown.session, verdicts: shownVerdicts, kind: address.scene)
+        ?? Stage(live.shown.session, verdicts: shownVerdicts, kind: address.scene).comparingTries(of: live)
         .at(moment, after: still == nil ? live.shown.playable : nil, in: live.shown.session)
 
     private(set) lazy var drawnScene: DrawnScene = {

@@ -288,7 +288,7 @@ struct LabRoutes: Sendable {
             throw SiteError(.serviceUnavailable, "The server is busy.")
         }
         let frames = try await visit.attempt.rerun {
-            let stage = live.stage(kind: visit.address.scene)
+            let stage = live.stage(kind: visit.address.scene).comparingTries(of: live)
             let playback = playable.playback(of: run, on: stage)
             return PlaybackDocument(
                 playback: playback, stage: stage, options: .interactive(visit.sceneLayout),

@@ -13,6 +13,7 @@ struct GradedResult {
     private let statement: String
     /// The task's figure, and what the scene adds.
     private var details: [String] = []
+    private var isInEditor: Bool = false
     /// The names of the scene's parts that a broken constraint concerns.
     private(set) var parts: [String] = []
 
@@ -27,6 +28,7 @@ struct GradedResult {
             let title = page.prose.plain(rule.title)
             failed = rule
             statement = "Constraint broken: \(rule.problem ?? title)"
+            details = [rule.missedQuantity.map { $0.sentence + "." }].compactMap(\.self)
             parts = Self.parts(on: page, namedIn: "\(title) \(page.prose.plain(rule.advice ?? ""))")
             return
         }
@@ -41,7 +43,8 @@ struct GradedResult {
         failed = candidates.first { !$0.holds && !ignored.contains($0.part) }
         if let failed {
             statement = failed.problem ?? "Not met: \(page.prose.plain(failed.title))."
-            let missed: Quantity? = failed.quantity.flatMap { $0.value == nil || $0.isMet ? nil : $0 }
+            isInEditor = page.isInEditor(failed)
+            let missed = failed.missedQuantity
             details = [missed.map { $0.sentence + "." }, Self.culprit(on: page, beside: missed)].compactMap(\.self)
         } else {
             statement = session.successSentence ?? ""
@@ -55,7 +58,8 @@ struct GradedResult {
 
     var markup: Markup {
         let rest: Markup = "\(details.map { " \($0.replacing(" %", with: "\u{A0}%"))" as Markup })"
-        return "<span class=\"graded\(if: failed == nil, " passed")\"><b>\(statement)</b>\(rest)</span>"
+        let first: Markup = "<b\(class: isInEditor ? "in-editor" : "")>\(statement)</b>"
+        return "<span class=\"graded\(if: failed == nil, " passed")\">\(first)\(rest)</span>"
     }
 
     /// The scene's sentence about a failure, if it names a part and has no figure that competes with the task's.
@@ -78,8 +82,19 @@ struct GradedResult {
     }
 }
 
+extension Verdict {
+    fileprivate var missedQuantity: Quantity? { quantity.flatMap { $0.value == nil || $0.isMet ? nil : $0 } }
+}
+
 extension LabPage {
     var hasJustChecked: Bool { !isOnCopy && live.exchanges.last?.isCheck == true }
+
+    /// Whether the verdict below an editor already states this one's problem.
+    func isInEditor(_ verdict: Verdict) -> Bool {
+        let session = live.shown.session
+        guard let problem = verdict.problem else { return false }
+        return session.step.exercises.contains { session.lastResult(of: $0)?.summary == problem }
+    }
 
     fileprivate var showsScene: Bool {
         let session = live.shown.session

@@ -67,8 +67,14 @@ struct StageView {
         return run.hasFailed || page.live.shown.playable?.isOnlyOffered ?? true
     }
 
+    /// Whether the last input was an editor's test whose verdict rests on a check's run.
+    private var hasJustTestedRun: Bool {
+        guard page.live.session.hasJustTestedFunction, let run = page.checkRun, run.hasFailed else { return false }
+        return page.isInEditor(page.shownVerdicts[run.check - 1])
+    }
+
     private func checkBanner(marking parts: [String]) -> Markup {
-        let isChecked = page.hasJustChecked || hasJustTriedRun
+        let isChecked = page.hasJustChecked || hasJustTriedRun || hasJustTestedRun
         guard let picture = page.checkPicture else {
             let spotlight: Markup = " data-spotlight=\"\(parts.joined(separator: " "))\""
             return """

@@ -6,9 +6,9 @@ import LabViews
 import Scenes
 import Synchronization
 
-/// Draws the previous try into the chart of the current one, on a scale that never shrinks within a step.
+/// Draws the previous try into the chart or the scene of the current one. A chart's scale never shrinks within a step.
 ///
-/// It remembers the charts that were drawn, so that no earlier try is simulated again.
+/// It remembers the charts and scenes that were drawn, so that no earlier try is simulated again.
 struct TryComparison: Sendable {
     private struct Drawn {
         var number: Int
@@ -18,9 +18,16 @@ struct TryComparison: Sendable {
         var highest: Double = 0
     }
 
+    private struct Shown {
+        var number: Int = 0
+        var scene: (any Scene)?
+        var previous: (any Scene)?
+    }
+
     private final class Charts: Sendable {
         let step: Int
         let drawn = Mutex<[String: Drawn]>([:])
+        let shown = Mutex(Shown())
 
         init(step: Int) { self.step = step }
     }
@@ -40,7 +47,7 @@ struct TryComparison: Sendable {
     }
 
     /// A demo's pages depend only on its inputs, so that they can be recorded in any order.
-    private init?(_ live: LiveAttempt, name: String) {
+    fileprivate init?(_ live: LiveAttempt, name: String = "") {
         let step = live.session.stepNumber
         guard live.trial == nil, live.session.plan.mode != .demo, let number = live.session.state.tries.current else {
             return nil
@@ -66,5 +73,21 @@ struct TryComparison: Sendable {
         }
         let previous = drawn.previous.map { ChartData.Point(x: $0.x + start, y: $0.y) }
         return chart.comparing(with: previous, reach: drawn.highest)
+    }
+
+    fileprivate func previous(of scene: any Scene) -> (any Scene)? {
+        charts.shown.withLock { shown in
+            if shown.number != number { shown = Shown(number: number, scene: scene, previous: shown.scene) }
+            return shown.previous
+        }
+    }
+}
+
+extension Stage {
+    /// The stage with the previous try, if its scene is itself a chart over time.
+    func comparingTries(of live: LiveAttempt) -> Stage {
+        var stage = self
+        if present.showsHistory { stage.previous = TryComparison(live)?.previous(of: present) }
+        return stage
     }
 }
