@@ -6,9 +6,9 @@ package func sampled<Size>(_ sample: Size, full: Size) -> Size {
     ProcessInfo.processInfo.environment["SHARDLAB_TEST_ALL"] == "1" ? full : sample
 }
 
-/// Every `stride`th element from `offset` on, or all of them in `make test-all`.
-package func sampled<Element>(every stride: Int, of all: [Element], offset: Int = 0) -> [Element] {
-    sampled(all.indices.filter { $0 % stride == offset % stride }.map { all[$0] }, full: all)
+/// Every `stride`th element, or all of them in `make test-all`.
+package func sampled<Element>(every stride: Int, of all: [Element]) -> [Element] {
+    sampled(all.indices.filter { $0 % stride == 0 }.map { all[$0] }, full: all)
 }
 
 extension Trait where Self == ConditionTrait {

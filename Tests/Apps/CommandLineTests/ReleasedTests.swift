@@ -148,11 +148,7 @@ extension CommandLineTests {
             try TestProcess.output(of: ["python3", "-m", "tarfile", "--extract", archive], in: shardlab.folder)
             let json = try Data(contentsOf: file("points.json", of: folder))
             let recorded = try JSONDecoder().decode([String: [Int]].self, from: json)
-            // The latest release is verified in full, and each earlier one has a different sample.
-            let labs = sampled(
-                every: folder == Self.typed.last ? 1 : 8, of: recorded.keys.sorted(),
-                offset: Self.typed.firstIndex(of: folder) ?? 0)
-            let files = labs.map { $0.replacing("/", with: "-") + ".submission" }
+            let files = recorded.keys.sorted().map { $0.replacing("/", with: "-") + ".submission" }
             var points: [String: [Int]] = [:]
             for record in try records(Data(shardlab(["verify", "--json"] + files).output.utf8)) {
                 let result = try #require(record["result"] as? Record)
@@ -160,12 +156,11 @@ extension CommandLineTests {
                 points[try #require(result["lab"] as? String)] =
                     (result["steps"] as? [Record])?.compactMap { $0["points"] as? Int }
             }
-            #expect(!points.isEmpty && points == recorded.filter { labs.contains($0.key) })
+            #expect(!points.isEmpty)
+            #expect(points == recorded)
         }
 
-        @Test(
-            "Unfinished work verifies with the same points, before and after it is continued",
-            arguments: sampled(every: 2, of: Array(typed.dropLast())) + Array(typed.suffix(1)))
+        @Test("Unfinished work verifies with the same points, before and after it is continued", arguments: typed)
         func unfinished(folder: String) throws {
             let shardlab = try shardlab(folder)
             for row in try recorded("progress.json", of: folder) {
