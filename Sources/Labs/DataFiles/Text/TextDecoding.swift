@@ -14,7 +14,7 @@ package enum TextDecoding {
         case otherEncoding(line: Int)
     }
 
-    package static let remedy: String = "Save it as UTF-8; for a table, Excel calls that \"CSV UTF-8\""
+    package static let remedy: String = "Save it as UTF-8 (in Excel, \"CSV UTF-8\")"
 
     /// The text without a byte order mark; nil if it has another encoding.
     package static func text(of bytes: [UInt8]) -> String? {

@@ -14,7 +14,9 @@ extension ShellError {
     ///
     /// MongoDB names what it has rejected only in its message, and the error may come from a real cluster.
     package var isCausedByExtendedJSON: Bool {
-        code != nil && message.split(whereSeparator: " '".contains).contains { ["$oid", "$date"].contains($0) }
+        // This code is about a path with a dollar sign, as in `{ $sort: { $date: 1 } }`.
+        guard let code, code != 16410 else { return false }
+        return message.split(whereSeparator: " '.".contains).contains { ["$oid", "$date"].contains($0) }
     }
 }
 

@@ -151,7 +151,7 @@ struct UndoTests {
     @Test(
         "Pasted Extended JSON gets a suggestion, also when it was pasted into a variable",
         arguments: [
-            "db.items.find(pasted)", "db.items.insertOne(pasted)",
+            "db.items.find(pasted)", "db.items.find(pasted._id)", "db.items.insertOne(pasted)",
             #"db.items.aggregate([{ $project: { day: { "$date": "2020-01-01" } } }])"#,
         ])
     func extendedJSON(line: String) throws {
