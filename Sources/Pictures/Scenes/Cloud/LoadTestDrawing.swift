@@ -117,7 +117,7 @@ struct LoadTestDrawing {
 
     /// Its label stands where it is farthest from the current line.
     private func drawPrevious(_ previous: LoadTestSnapshot, beside current: [Point]) {
-        let points = samples(of: previous.durations).map { Point($0.x, grid.y($0.value)) }
+        let points = samples(of: previous.durations, until: previous.end).map { Point($0.x, grid.y($0.value)) }
         canvas.stroke(.line(points), .dim, width: 1.2, key: "previous")
         let gaps = zip(points, current).map { (point: $0, gap: $0.y - $1.y) }.filter { abs($0.gap) > 4 }
         _ = gaps.sorted { abs($0.gap) > abs($1.gap) }.contains { point, gap in
@@ -156,10 +156,12 @@ struct LoadTestDrawing {
     }
 
     /// The means of 120 equal periods of the axis.
-    private func samples(of series: Series) -> [(x: Double, value: Double)] {
+    private func samples(of series: Series, until: Micros? = nil) -> [(x: Double, value: Double)] {
         let period = Micros(minutes) * 500_000
-        return stride(from: run.began, to: run.end, by: Int(period)).compactMap { time in
-            series.mean(from: time, to: min(time + period, run.end + 1)).map { (x(time + period / 2), $0) }
+        let end = until ?? run.end
+        return stride(from: run.began, to: end, by: Int(period)).compactMap { time in
+            let middle = min(time + period / 2, end) - run.began
+            return series.mean(from: time, to: min(time + period, end + 1)).map { (grid.x(middle.inSeconds), $0) }
         }
     }
 }

@@ -120,7 +120,7 @@ package struct SceneGoal: Sendable, Hashable {
     /// Such as "at least 25 %".
     package var limitText: String
     package var limit: Double
-    /// That of `limit`.
+    /// The unit of `limit`, such as "ms".
     package var unit: String = ""
     package var isMet: Bool
     package var isMinimum: Bool = false

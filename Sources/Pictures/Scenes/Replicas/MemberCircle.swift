@@ -60,7 +60,7 @@ struct MemberCircle {
         }
         if seats.count == 3, seat == seats[2] { return .lane(start, seat.moved(-radius - 4, 14), bend: 26) }
         if seats.count == 3, seat == seats[1], start.y > Self.centre.y + 1 {
-            // It passes below the first member, because it would seem to join another client's lane to that one.
+            // The lane passes below the first member, so that it does not appear to end there.
             let turn = Point(seat.x - 46, seats[2].y + 14)
             let straight = turn.moved(-20, 0)
             let rise = [straight, turn, Point(turn.x, seat.y + 62), seat.moved(-15, radius + 2)]

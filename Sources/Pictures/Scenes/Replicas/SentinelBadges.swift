@@ -17,10 +17,12 @@ struct SentinelBadges {
         let stopped = (hosts.filter(isHealthy) + hosts.filter { !isHealthy($0) }).dropFirst(settings.runningSentinels)
         for host in view.shown.prefix(settings.sentinels) {
             guard let seat = circle.seat(of: host) else { continue }
-            let isRunning = !stopped.contains(host)
+            let count = hosts.count { $0 == host }
+            let running = count - stopped.count { $0 == host }
+            let isRunning = running > 0
             let ink: Ink = isRunning ? .good : .failure
             let (text, box) = label(
-                of: hosts.count { $0 == host }, at: seat, isFirst: host == view.shown.first, on: canvas)
+                of: isRunning ? running : count, at: seat, isFirst: host == view.shown.first, on: canvas)
             canvas.group("sentinel-\(host)") {
                 canvas.rect(box, .tinted, ink, radius: 9, key: "box")
                 canvas.text(text, at: box.centre, .small, ink, anchor: .middle, maxWidth: box.width)
@@ -33,7 +35,8 @@ struct SentinelBadges {
     private func label(of count: Int, at seat: Point, isFirst: Bool, on canvas: Canvas) -> (text: String, box: Rect) {
         guard !canvas.isNarrow, view.shown.count <= 3 else {
             let centre = seat.onCircle(radius: circle.radius + 3, turn: 0.875)
-            return count == 1 ? ("S", Rect(centre: centre, 16, 16)) : ("\(count) S", Rect(centre: centre, 28, 16))
+            guard count > 1 else { return ("S", Rect(centre: centre, 16, 16)) }
+            return ("\(count) S", Rect(centre: centre.moved(-9, 0), 28, 16))
         }
         let width = count == 1 ? 62.0 : 82
         let centre = isFirst ? seat.moved(-6, -circle.radius - 9) : seat.moved(circle.radius + width / 2 - 1, 6)

@@ -70,8 +70,8 @@ struct DemandChart {
             canvas.stroke(.line(shape.planned), shape.lane.ink, .dashed)
             canvas.stroke(.line(shape.demand), shape.lane.index == 0 ? .text : .dim, width: 1.8)
         }
-        let previous = (canvas.options.previous as? ScalersScene)?.lanes.first.map { LaneShapes($0, self) }
-        if let previous { canvas.stroke(.line(previous.stairs), .dim, width: 1.5, key: "previous") }
+        let previous = (canvas.options.previous as? ScalersScene)?.lanes.first.map { LaneShapes($0, self).stairs } ?? []
+        canvas.stroke(.line(previous), .dim, key: "previous")
         for shape in shapes { canvas.stroke(.line(shape.stairs), shape.lane.ink, width: 3) }
         for shape in shapes { canvas.stroke(shape.shortStairs, harm, width: 4.5) }
         let past = Rect(plot.x, plot.y, fadedUntil - plot.x, strip.maxY - plot.y)
@@ -132,9 +132,10 @@ struct DemandChart {
         }
     }
 
-    private func drawLabels(of shapes: [LaneShapes], previous: LaneShapes?, on canvas: Canvas) {
+    private func drawLabels(of shapes: [LaneShapes], previous: [Point], on canvas: Canvas) {
         var labels = ChartLabels(canvas, plot: plot)
         labels.avoid(line: grid.level(0))
+        labels.avoid(line: previous)
         if scene.options.showsMoves {
             labels.avoid([Rect(plot.x, plot.y - Self.bandHeight, plot.width, Self.bandHeight)])
         }
@@ -151,8 +152,12 @@ struct DemandChart {
             }
         }
         for shape in shapes { drawCounts(of: shape, labels: labels) }
-        if let previous { labels.place(TimeChart.previousName, at: previous.labels(beside: shapes[0]), .small, .dim) }
         for shape in shapes { drawLegend(of: shape, labels: labels) }
+        if !previous.isEmpty {
+            _ = [Point(plot.centre.x + 40, plot.y - 15), Point(plot.maxX, 13)].contains {
+                canvas.textIfFree("grey: \(TimeChart.previousName)", at: $0, .small, .dim, anchor: .end)
+            }
+        }
         labelFailures(of: shapes, on: canvas)
     }
 

@@ -50,15 +50,6 @@ struct LaneShapes {
     var demand: [Point] { Self.thinned(curve(columns[...])) }
     var stairs: [Point] { steps(columns[...]) }
 
-    /// Places above and below the stairs that the other staircase does not cover, the widest first.
-    func labels(beside other: LaneShapes) -> [Point] {
-        let middles = levels.sorted { $0.width > $1.width }.map { $0.start.moved($0.width / 2, 0) }
-        let visible = middles.filter { middle in
-            other.columns.first { $0.right >= middle.x }.map { abs($0.capacity - middle.y) > 4 } ?? true
-        }
-        return visible.flatMap { [$0.moved(0, -9), $0.moved(0, 10)] }
-    }
-
     /// The capacity of the running nodes if none were filling or moving data; empty unless the usable one is drawn.
     var installed: [Point] {
         guard lane.showsUsable else { return [] }

@@ -13,19 +13,23 @@ struct AdviceText {
         let (first, rest) = FirstSentence.split(page.prose.values.texts(of: advice))
         // Staff and presenters are not looking for the repair.
         guard !page.isReadOnly, !page.isDemo, verdict.part != .constraint else { return page.prose.inline(advice) }
-        let start: Markup =
-            isInCaption ? "<span class=\"in-caption\">\(page.prose.inline(first))</span>" : page.prose.inline(first)
+        let sentence = page.prose.inline(first)
+        let place = otherPlace
+        let start: Markup = place.map { "<span class=\"\($0)\">\(sentence)</span>" } ?? sentence
         guard !rest.plainText.allSatisfy(\.isWhitespace) else { return start }
         return """
             \(start) \
-            <details class="more"\(if: hasFailedAgain, " open")><summary>\(isInCaption ? "Advice" : "More")</summary>\(page.prose.inline(rest))</details>
+            <details class="more"\(if: hasFailedAgain, " open")><summary>\(place == nil ? "More" : "Advice")</summary>\(page.prose.inline(rest))</details>
             """
     }
 
-    /// A task whose figure is met has to say itself why it is open, and an editor may cover the caption.
-    private var isInCaption: Bool {
-        let isMet = verdict.quantity?.isMet ?? false
-        return page.result?.failed?.id == verdict.id && !isMet && page.live.session.step.exercises.isEmpty
+    /// The class of a first sentence that also stands in the caption or below an editor; nil if it does not.
+    private var otherPlace: String? {
+        // A task whose figure is met has to say itself why it is open.
+        guard verdict.quantity?.isMet != true else { return nil }
+        // An editor may cover the caption.
+        guard page.live.session.step.exercises.isEmpty else { return page.isInEditor(verdict) ? "in-editor" : nil }
+        return page.result?.failed?.id == verdict.id ? "in-caption" : nil
     }
 
     /// Whether a Check has shown this task's advice, and the task has failed a try or a Check after a later change.
