@@ -166,7 +166,8 @@ extension CommandLineTests {
             #expect(try shardlab("submit", "sample/shop", "--learner", "ann", "-o", "me.jsonl").status == 0)
             try write(Shardlab.lab.replacing("title:", with: "titel:"), shardlab, to: "own")
             let output = try shardlab("verify", "me.jsonl", "--labs", "own").output
-            #expect(output.hasPrefix("me.jsonl: refused. Its lab has errors. own/sample/shop.md:"), "\(output)")
+            #expect(output.hasPrefix("me.jsonl: refused. Its lab has errors. "), "\(output)")
+            #expect(output.contains("own/sample/shop.md:1:1: The front matter is missing the key `title`."))
         }
 
         @Test("A file whose replay never ends is refused, and the files beside it get their verdict")
