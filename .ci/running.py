@@ -88,11 +88,12 @@ def run_all(suites: list[Suite], width: int) -> Iterator[Result]:
     """Starts the suites in order, `width` at a time."""
     running: list[Run] = []
     waiting = list(suites)
+    start = time.monotonic()
     try:
         while waiting or running:
             while waiting and len(running) < width:
                 suite = waiting.pop(0)
-                print(f"Running {suite.name}", flush=True)
+                print(f"{time.monotonic() - start:4.0f} s  Running {suite.name}", flush=True)
                 running.append(Run(suite))
             time.sleep(0.1)
             for run in list(running):
@@ -102,3 +103,4 @@ def run_all(suites: list[Suite], width: int) -> Iterator[Result]:
     finally:
         for run in running:
             run.stop()
+            print(f"{time.monotonic() - start:4.0f} s  Interrupted {run.suite.name}", flush=True)
