@@ -33,6 +33,8 @@ package struct Stage: Sendable {
     package let present: any Scene
     /// The scene at the end of the previous try.
     package var previous: (any Scene)?
+    /// The maximum extents over the step's tries.
+    package var extents: [Scale: Double] = [:]
 
     /// - Parameter kind: A scene that the learner has chosen instead of the step's.
     package init(_ session: Session, verdicts: [Verdict], kind: String? = nil) {
@@ -114,7 +116,7 @@ package struct Stage: Sendable {
     /// The options with which a frame's scene is rendered.
     package func completing(_ options: RenderOptions, for frame: Playback.Frame) -> RenderOptions {
         var options = completing(options, goals: frame.goals)
-        options.extents = frame.extents
+        options.extents.merge(frame.extents) { max($0, $1) }
         return options
     }
 
@@ -124,6 +126,7 @@ package struct Stage: Sendable {
         options.handles = handles
         options.present = present
         options.previous = previous
+        options.extents = extents
         if options.isOnStage {
             // On a phone, the tasks are out of view. A projector has the same layout.
             options.showsGoalFigures = options.layout == .narrow && !isDemo

@@ -62,7 +62,9 @@ RECONFIGURE = (
     "for (const n of [2, 3, 4, 5]) { const conf = rs.conf(); conf.members[0].priority = n; rs.reconfig(conf) }"
 )
 
-learner_site = site_with(first=LAB, editor=DRILL.replace("```check", EDITOR), scaling=SCALING)
+learner_site = site_with(
+    first=LAB, editor=DRILL.replace("```check", EDITOR), scaling=SCALING,
+    requests=LAB.replace("skip: 5", "skip: 5\nscene: requests"))
 
 
 @pytest.fixture
@@ -109,6 +111,17 @@ def test_a_scene_over_time_keeps_its_axis_and_the_previous_try(start):
     person.type(":try servers=6")
     expect(scene).to_contain_text("previous try")
     assert axis and ticks.all_text_contents() == axis
+
+
+def test_the_waterfall_keeps_the_axis_of_the_longest_try(start):
+    person = start(":try workers=1", lab="requests")
+    tick = person.page.locator("#scene text:visible", has_text=re.compile("^5 s$"))
+    expect(tick).to_be_visible()
+    for _ in range(2):
+        person.type(":try workers=2")
+        person.wait_for_scene()
+        expect(person.page.locator("#caption")).to_contain_text("2,032 ms")
+        assert tick.is_visible()
 
 
 def test_a_failed_function_shows_the_graded_run_and_states_its_verdict_once(start):

@@ -60,6 +60,14 @@ struct RequestsSceneTests {
         pools.run({ name: "users", pool: "app", clients: 20, slow: { share: 1, takes: "300ms" }, duration: "5s" })
         """
 
+    @Test(arguments: [(0.5, false), (3, true), (30, false)])
+    func theAxisOfAnEarlierTryIsKeptIfTheBarsFitAndStayReadable(factor: Double, isKept: Bool) throws {
+        let scene = try scene(after: Self.fullQueue)
+        var options = RenderOptions()
+        options.extents = scene.extents.mapValues { $0 * factor }
+        #expect((RenderedScene(scene, options: options).texts.map(\.text) != texts(scene)) == isKept)
+    }
+
     @Test(arguments: [
         (["users-4-on-app", "reports-4-on-app"], ["users", "reports"]),
         (["users-1", "users-2"], ["users-1", "users-2"]),

@@ -67,7 +67,7 @@ package final class Canvas {
         return misses(measure) && value > limit
     }
 
-    /// The maximum of a scale: `needed`, or the largest value in any frame of the playback if that is greater.
+    /// The maximum of a scale: `needed`, or the largest value of the playback or of an earlier try if that is greater.
     func extent(of scale: Scale, needed: Double) -> Double { max(needed, options.extents[scale] ?? 0) }
 
     // MARK: Groups

@@ -18,7 +18,7 @@ struct LoadTestDrawing {
         self.run = run
         self.canvas = canvas
         previous = (canvas.options.previous as? LoadTestScene)?.run
-        let slowest = [run, previous].compactMap { $0?.durations.max(from: run.began) }.reduce(16, max)
+        let slowest = canvas.extent(of: .batchTime, needed: max(16, run.durations.max(from: run.began) ?? 0))
         minutes = max(70, (run.minute(run.end) + 7) / 10 * 10)
         grid = ChartGrid(
             area: Rect(62, 20, canvas.pick(490, narrow: 280), canvas.bounds.height - 178),

@@ -37,7 +37,12 @@ package struct LoadTestScene: Scene {
         run?.durations.last.map { Level("Batch time", $0.value, unit: "s", measure: "batchTime") }
     }
 
-    package var extents: [Scale: Double] { [.nodeSize: Double(run?.shards.map(\.bytes).max() ?? 0)] }
+    package var extents: [Scale: Double] {
+        guard let run else { return [:] }
+        return [
+            .nodeSize: Double(run.shards.map(\.bytes).max() ?? 0), .batchTime: run.durations.max(from: run.began) ?? 0,
+        ]
+    }
 
     package var tables: [SceneTable] {
         guard let run else { return [] }

@@ -12,7 +12,7 @@ package struct RenderOptions: Sendable, Equatable {
     package var allowsResizing = true
     /// A thumbnail has no headlines, and no text but names.
     package var isThumbnail = false
-    /// The scale extents of the playback, if the scene is one of its frames.
+    /// The scale extents of the step's tries, and of the playback if the scene is one of its frames.
     package var extents: [Scale: Double] = [:]
     package var goals: [SceneGoal] = []
     /// In a check's run: the measures that the step's tasks grade. Their figures may come from other runs.

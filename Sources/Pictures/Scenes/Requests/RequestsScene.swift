@@ -84,9 +84,19 @@ package struct RequestsScene: Scene {
             judged[index].maxSeconds = goal.unit == "s" ? goal.limit : goal.limit / 1_000
         }
         let rows = Waterfall.rows(of: judged, maxLines: maxLines)
+        let shared = Micros(canvas.extent(of: .requestTime, needed: 0))
         canvas.views(count: rows.count) { opened, ids in
-            WaterfallDrawing(Waterfall(rows, opening: opened, maxLines: maxLines), on: canvas).draw(linkingTo: ids)
+            // Opening another row zooms in on it.
+            let waterfall = Waterfall(rows, opening: opened, maxLines: maxLines, sharedExtent: opened == 0 ? shared : 0)
+            WaterfallDrawing(waterfall, on: canvas).draw(linkingTo: ids)
         }
+    }
+
+    package var extents: [Scale: Double] {
+        guard !sample.requests.isEmpty else { return [:] }
+        let maxLines = WaterfallDrawing.maxLines(in: .wide)
+        let shown = Waterfall.rows(of: rows, maxLines: maxLines)
+        return [.requestTime: Double(Waterfall(shown, opening: 0, maxLines: maxLines).extent)]
     }
 
     package var caption: String {

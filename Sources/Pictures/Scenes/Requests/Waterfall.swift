@@ -23,6 +23,8 @@ struct Waterfall {
     private static let maxBrackets = 3
     /// Other rows are cut off at this multiple of the open one, which would otherwise be too small to read.
     private static let maxStretch = 1.5
+    /// A shared axis that is longer than this multiple of its own would make all bars too small to read.
+    private static let maxSharedStretch: Micros = 10
 
     /// The axis of requests that were all refused at once.
     private static let emptyExtent: Micros = 1_000
@@ -32,7 +34,8 @@ struct Waterfall {
     /// The length of the time axis.
     let extent: Micros
 
-    init(_ rows: [RequestRow], opening opened: Int, maxLines: Int) {
+    /// - Parameter sharedExtent: The length of the axis in other tries or frames.
+    init(_ rows: [RequestRow], opening opened: Int, maxLines: Int, sharedExtent: Micros = 0) {
         let open = Self.entries(of: rows[opened], at: opened, maxLines: maxLines - rows.count + 1)
         self.opened = opened
         entries = rows.indices.flatMap { $0 == opened ? open : [.request($0, rows[$0].closedLine)] }
@@ -40,7 +43,8 @@ struct Waterfall {
         var longest = rows.map(\.extent).max() ?? 0
         for case .bracket(let bracket) in open { longest = max(longest, bracket.end) }
         let wanted = own > 0 ? min(longest, Micros(Double(own) * Self.maxStretch)) : longest
-        extent = wanted > 0 ? wanted : Self.emptyExtent
+        let needed = wanted > 0 ? wanted : Self.emptyExtent
+        extent = sharedExtent <= needed * Self.maxSharedStretch ? max(needed, sharedExtent) : needed
     }
 
     /// The rows that fit beside the details of the first. They stay the same when another one is opened.

@@ -157,7 +157,7 @@ package struct ScalersScene: Scene {
     package func draw(on canvas: Canvas, target: ScalersScene?) {
         guard !lanes.isEmpty else { return canvas.placeholder("There are no servers or nodes to scale yet.") }
         ScalerHeader(scene: self).draw(on: canvas)
-        let minTop: Double = canvas.extent(of: .demand, needed: (canvas.options.previous as? Self)?.highestValue ?? 0)
+        let minTop: Double = canvas.extent(of: .demand, needed: highestValue)
         let fixedTop = fixedTop(for: canvas.options.handles)
         let chart = DemandChart(self, target: target, minTop: minTop, fixedTop: fixedTop, layout: canvas.layout)
         chart.draw(on: canvas)

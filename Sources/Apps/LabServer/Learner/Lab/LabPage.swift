@@ -177,9 +177,10 @@ final class LabPage {
     }
 
     private(set) lazy var stage: Stage =
-        checkPicture?.stage ?? endOfShownStep?.stage(kind: nil)
-        ?? Stage(live.shown.session, verdicts: shownVerdicts, kind: address.scene).comparingTries(of: live)
+        checkPicture?.stageComparingTries(of: live) ?? endOfShownStep?.stage(kind: nil)
+        ?? Stage(live.shown.session, verdicts: shownVerdicts, kind: address.scene)
         .at(moment, after: still == nil ? live.shown.playable : nil, in: live.shown.session)
+        .comparingTries(of: live)
 
     private(set) lazy var drawnScene: DrawnScene = {
         let frame = still?.frame

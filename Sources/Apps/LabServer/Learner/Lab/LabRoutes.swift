@@ -275,8 +275,8 @@ struct LabRoutes: Sendable {
         let live = try await visit.attempt.view().live
         if let check = try await checkPicture(of: live, visit, query: query) {
             let document = PlaybackDocument(
-                playback: check.playback, stage: check.stage, options: .ofCheck(visit.sceneLayout),
-                comparison: TryComparison(live, check: check.run))
+                playback: check.playback, stage: check.stageComparingTries(of: live),
+                options: .ofCheck(visit.sceneLayout), comparison: TryComparison(live, check: check.run))
             return .page(try await visit.attempt.rerun { document.source() })
         }
         guard query["check"] == nil, let playable = visit.playable(in: live),

@@ -6,7 +6,7 @@ import LabViews
 import Scenes
 import Synchronization
 
-/// Draws the previous try into the chart or the scene of the current one. A chart's scale never shrinks within a step.
+/// Draws the previous try into the chart or the scene of the current one. No scale shrinks within a step.
 ///
 /// It remembers the charts and scenes that were drawn, so that no earlier try is simulated again.
 struct TryComparison: Sendable {
@@ -28,6 +28,7 @@ struct TryComparison: Sendable {
         let step: Int
         let drawn = Mutex<[String: Drawn]>([:])
         let shown = Mutex(Shown())
+        let extents = Mutex<[String: [Scale: Double]]>([:])
 
         init(step: Int) { self.step = step }
     }
@@ -81,13 +82,35 @@ struct TryComparison: Sendable {
             return shown.previous
         }
     }
+
+    /// The maximum extents of this scene, and of those that earlier tries showed of the same run.
+    fileprivate func extents(including scene: any Scene) -> [Scale: Double] {
+        let own = scene.extents
+        let key = "\(name) \(scene.kind)"
+        return charts.extents.withLock { all in
+            let merged = own.merging(all[key] ?? [:]) { max($0, $1) }
+            all[key] = merged
+            return merged
+        }
+    }
 }
 
 extension Stage {
-    /// The stage with the previous try, if its scene is itself a chart over time.
+    /// The stage on the scales of earlier tries, and with the previous one if its scene is itself a chart over time.
     func comparingTries(of live: LiveAttempt) -> Stage {
+        guard let comparison = TryComparison(live) else { return self }
         var stage = self
-        if present.showsHistory { stage.previous = TryComparison(live)?.previous(of: present) }
+        stage.extents = comparison.extents(including: present.showsHistory ? present : scene)
+        if present.showsHistory { stage.previous = comparison.previous(of: present) }
         return stage
+    }
+}
+
+extension CheckPicture {
+    /// Its stage, on the scales of earlier tries.
+    func stageComparingTries(of live: LiveAttempt) -> Stage {
+        var scaled = stage
+        scaled.extents = TryComparison(live, check: run)?.extents(including: stage.scene) ?? [:]
+        return scaled
     }
 }
