@@ -2,7 +2,7 @@ SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 SETUP := setup-package setup-test setup-integration setup-all
 .PHONY: run serve demo playable build build-quick dev package wheel release install uninstall setup setup-install \
-	$(SETUP) build-tests lint test test-integration test-all bundle record record-release screenshots site format clean
+	$(SETUP) build-tests build-gate lint test test-integration test-all bundle record record-release screenshots site format clean
 
 PROGRAM := .build/release/shardlab
 QUICK_PROGRAM := .build/quick/release/shardlab
@@ -96,6 +96,11 @@ setup-install: $(if $(SUDO_USER),,setup)
 build-tests: build
 	@SHARDLAB_TESTS=$${SHARDLAB_TESTS:-all} .ci/build release ShardLabPackageTests
 
+# The full program and the gate's Swift tests. The tests come first, so that they compile beside the last modules.
+build-gate: setup
+	@.ci/build release ShardLabPackageTests
+	@.ci/build release shardlab
+
 # SUITES='browser lti' runs only these suites, and CONTINUE=1 only those that have not passed on this commit.
 # SUITE_JOBS is how many run at a time.
 SELECTION = $(if $(CONTINUE),--continue) $(if $(SUITE_JOBS),--jobs $(SUITE_JOBS)) $(SUITES)
@@ -112,8 +117,7 @@ test: setup-test build-quick
 # The suite `release` compares the quick program with the full one.
 COMPARED = $(if $(filter release,$(or $(SUITES),release)),build-quick)
 
-test-integration: setup-integration build $(COMPARED)
-	@.ci/build release ShardLabPackageTests
+test-integration: setup-integration build-gate $(COMPARED)
 	@.ci/test integration $(SELECTION)
 
 test-all: setup-all build-tests $(COMPARED)
