@@ -33,7 +33,9 @@ struct SignInTests {
     @Test("A server's link works for a day, and on another server only while its own has a lease")
     func serverLink() throws {
         let day: Int64 = 24 * 60 * 60
-        let links = try [day - 600, day].map { try store.addServerLink(for: ann.id, clock: WallTime.now() - $0) }
+        // A link expires by the database's clock, which the tests do not stop.
+        let now = try #require(try store.read { try Int64.fetchOne($0, sql: "SELECT \($0.dialect.now)") })
+        let links = try [day - 600, day].map { try store.addServerLink(for: ann.id, clock: now - $0) }
         #expect(try links.map(store.person(withLink:)) == [ann, nil])
         try store.write { try $0.execute(sql: "UPDATE link SET server = 'other'") }
         #expect(try store.person(withLink: links[0]) == nil)
