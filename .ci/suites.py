@@ -8,9 +8,9 @@ END_TO_END = Path("Tests/EndToEnd")
 FULL_BUILD = ".build/release"
 QUICK_BUILD = ".build/quick/release"
 # `make test` proves these labs.
-QUICK_LABS = ["mongodb/documents", "patterns/cap", "elastic/transactions"]
+QUICK_LABS = ["mongodb/documents", "scale-up/overview", "elastic/transactions"]
 # These folders start first, so that a run does not end with one long suite.
-LONGEST_FOLDERS = ["browser", "labs", "release", "conformance"]
+LONGEST_FOLDERS = ["browser", "release", "lti", "stores", "labs"]
 
 # What a level prints after its summary.
 NOT_RUN = {

@@ -160,7 +160,10 @@ extension CommandLineTests {
             #expect(points == recorded)
         }
 
-        @Test("Unfinished work verifies with the same points, before and after it is continued", arguments: typed)
+        /// In the gate, `progress` opens and continues the same attempts of every release.
+        @Test(
+            "Unfinished work verifies with the same points, before and after it is continued",
+            arguments: sampled(every: 6, of: typed))
         func unfinished(folder: String) throws {
             let shardlab = try shardlab(folder)
             for row in try recorded("progress.json", of: folder) {

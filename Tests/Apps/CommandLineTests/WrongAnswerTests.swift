@@ -15,7 +15,7 @@ extension CommandLineTests {
 
         @Test(
             "A wrong answer fails the checks that it names, with an explanation",
-            arguments: sampled(every: 32, of: labs)
+            arguments: sampled(["scale-out/overview"], full: labs)
         )
         func wrongAnswers(lab id: String) throws {
             let path = Checkout.root.appending(path: "labs").appending(path: id + ".md")

@@ -3,6 +3,7 @@
 import pytest
 from support.accessibility import findings
 from support.first_lab import PATH
+from support.slow import slow_except
 
 from .layout import TEXT_PROBLEMS, out_of_view
 from .pointer import centre, drag, drag_with_finger
@@ -22,7 +23,7 @@ def test_the_first_page_has_few_controls(learner):
     assert "once their collection is sharded" in person.status
 
 
-@pytest.mark.parametrize("is_phone", [False, True], ids=["mouse", "finger"])
+@pytest.mark.parametrize("is_phone", slow_except([False, True], [False]), ids=["mouse", "finger"])
 def test_splitting_and_dragging_relieves_the_server(learner, screenshot, is_phone):
     person = learner(cards=True, **PHONE if is_phone else LAPTOP)
     page = person.page

@@ -10,6 +10,7 @@ OVERFLOWING = """() => [...document.querySelectorAll('main :is(pre, li, table, s
     .map(part => part.outerHTML.slice(0, 100))"""
 
 
+@pytest.mark.slow
 def test_handout(browser, program, tmp_path):
     """A learner can read and print a handout without a server."""
     program.output("export", LAB_ID, "--answers", "-o", "site")

@@ -166,6 +166,7 @@ def shared_site(program):
         yield server
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(900)
 def test_whole_lesson(browser, shared_site, screenshot):
     """A learner can take part in a whole lesson, get help, and be graded."""

@@ -1,6 +1,7 @@
 """A server whose database becomes unreachable."""
 
 
+import pytest
 from support.accessibility import findings
 from support.first_lab import PATH
 from support.postgres import Postgres
@@ -11,6 +12,7 @@ from .samples import SHARED, serve
 COMMAND = "db.items.insertOne({ name: 'typed' })"
 
 
+@pytest.mark.slow
 def test_database_down(browser, program):
     """A learner can keep what they typed while the database is down."""
     with Postgres(fsync="off") as database, serve(program, *SHARED, "--store", database.new_database()) as site:

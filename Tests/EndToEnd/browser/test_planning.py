@@ -4,6 +4,7 @@ import csv
 import re
 from datetime import date, timedelta
 
+import pytest
 from support.paths import ROOT
 from support.visitor import Visitor
 
@@ -23,6 +24,7 @@ def open_form(staff, labs):
         staff.page.locator(f"[name=lab][value='{lab}']").check()
 
 
+@pytest.mark.slow
 def test_a_term_is_planned_and_postponed(program, browser, screenshot, assert_accessible):
     with serve(program, *SHARED, opens_class=False) as site:
         staff = browser.person(site.address)

@@ -49,6 +49,7 @@ def is_over(person, part: str, target: str) -> bool:
     return 0 < point["x"] - box["x"] < box["width"] and 0 < point["y"] - box["y"] < box["height"]
 
 
+@pytest.mark.slow
 def test_the_page_grows_with_the_cards(start):
     assert shown(start(java_script_enabled=False)) == {"keys", "task", "clock", "log"}
     person = start(cards=True)

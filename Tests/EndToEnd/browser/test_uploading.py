@@ -1,5 +1,6 @@
 """A pack that an instructor uploads, with the processes that check it and grade its labs."""
 
+import pytest
 from support.accessibility import findings
 from support.learners import LAB_TEXT, SOLUTION, zipped
 
@@ -7,6 +8,7 @@ from .samples import SHARED, serve
 from .terminal import verified_points
 
 
+@pytest.mark.slow
 def test_uploaded_lab(browser, program, tmp_path, screenshot):
     """A learner can work on a lab that the instructor has uploaded."""
     with serve(program, *SHARED) as site:

@@ -131,9 +131,10 @@ def quote(line: re.Match) -> str:
     return f"{line[1]}: {json.dumps(line[2])}"
 
 
-def test_schema_agrees_with_lint(project, validators):
+def test_schema_agrees_with_lint(project, validators, sample):
     found = samples()
-    cases = found + list(combinations(found)) + [(kind, each) for kind, sample in found for each in mutations(sample)]
+    variants = list(combinations(found)) + [(kind, each) for kind, value in found for each in mutations(value)]
+    cases = found + variants[::sample(7, 1)]
     files = [save(project, number, kind, value) for number, (kind, value) in enumerate(cases)]
     save_attachments(project)
     messages = {}

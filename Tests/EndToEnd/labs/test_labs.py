@@ -15,6 +15,11 @@ TIMEOUT_FOR_MANY_SEEDS = 25 * 60
 INCIDENTS = {
     "on-call/checkout": "retry-storm", "on-call/full-disk": "jumbo-chunks", "on-call/slow-queries": "new-filter",
     "on-call/slow-writes": "rising-keys"}
+# Their wrong answers would take most of this suite's time, so the gate plays only their solutions.
+EXPENSIVE = """
+    elastic/manager elastic/resource-scaling mongodb/connection-pools mongodb/queries mongodb/regional-reads
+    mongodb/removing-a-shard mongodb/safe-writes on-call/full-disk on-call/slow-writes operations/maintenance
+    patterns/architecture patterns/partitioning platform/alerts""".split()
 
 
 @pytest.fixture(scope="module")
@@ -35,7 +40,8 @@ def unaccepted_risks(program, lab, *options):
 @pytest.mark.parametrize("lab", LAB_IDS)
 def test_lab(checkout, sample, lab):
     one_case = ["--case", INCIDENTS[lab]] if lab in INCIDENTS else []
-    assert unaccepted_risks(checkout, lab, *sample(one_case, [])) == []
+    solutions = ["--solutions"] if lab in EXPENSIVE else []
+    assert unaccepted_risks(checkout, lab, *sample(one_case + solutions, [])) == []
 
 
 @pytest.mark.parametrize("lab", slow_except(LAB_IDS, ["mongodb/documents"]))

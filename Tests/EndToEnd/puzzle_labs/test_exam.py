@@ -82,12 +82,13 @@ def test_the_rules_of_access_hold_on_another_server(program, postgres):
 
 
 @pytest.mark.parametrize("width", [1366, pytest.param(390, marks=pytest.mark.slow)])
-def test_a_room_with_an_outage_and_a_make_up(program, browser, screenshot, width):
+def test_a_room_with_an_outage_and_a_make_up(program, browser, screenshot, sample, width):
     for lab, title in TITLES.items():
         (program.folder / f"labs/{lab}.md").write_text(PUZZLE_TEXT.replace("title: Fruit", f"title: {title}"))
 
     def check(person, name):
-        assert findings(person) == [], name
+        if sample(False, True):
+            assert findings(person) == [], name
         screenshot(person, f"exam-{name}-{width}")
 
     def follow(person, name, role="button"):

@@ -60,7 +60,9 @@ def level(test, version, database, oldest):
     """
     if version == oldest:
         return ()
-    if test in (test_unfinished_attempts_continue, test_verify_and_class_report_the_grades):
+    if test in (
+            test_unfinished_attempts_continue, test_verify_and_class_report_the_grades,
+            test_classes_keep_their_labs_and_admission):
         is_in_gate = version in FINAL and database == "sqlite"
     elif test in (test_only_commands_that_write_migrate, test_stored_work_is_submitted_and_verified_with_the_same_points):
         is_in_gate = version == VERSIONS[-1]

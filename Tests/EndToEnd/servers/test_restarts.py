@@ -13,6 +13,7 @@ from .deployment import Deployment, get
 from .people import Person, one_in_each_place
 
 
+@pytest.mark.slow
 def test_rolling_restart_fails_no_request(program, postgres, sample):
     # With --all, the defaults are used for the drain time, the health checks and the cookie that chooses a server.
     options = sample(["--drain", "2"], [])

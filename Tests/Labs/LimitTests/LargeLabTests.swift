@@ -11,7 +11,7 @@ struct LargeLabTests {
     ]
 
     /// Texts at the size limit on which a naive parser takes quadratic time.
-    @Test(arguments: sampled(every: 12, of: patterns))
+    @Test(arguments: sampled(Array(patterns.prefix(1)), full: patterns))
     func parsesAFileOfOneRepeatedPattern(_ part: String) {
         let head = SampleLab.frontMatter
         let places = [

@@ -19,7 +19,7 @@ struct BundledAnswersTests {
 
     @Test(
         "A computed answer is accepted as the shell prints it, and another value is not",
-        arguments: sampled(every: 5, of: labsWithAnswers))
+        arguments: sampled(["patterns/cap"], full: labsWithAnswers))
     func computed(_ id: String) throws {
         let lab = try #require(TeachingLabsTests.labs.first { $0.id == id })
         for learners in LabTest(LabEdition(lab: lab, enhancements: [])).learners {
@@ -65,7 +65,7 @@ struct BundledAnswersTests {
         }
     }
 
-    @Test("Advice on a stalled removal names the next obstacle")
+    @Test("Advice on a stalled removal names the next obstacle", .slow)
     func stalledRemoval() throws {
         var session: Session = try start("mongodb/removing-a-shard")
         try session.solveSteps(before: 4)

@@ -27,7 +27,7 @@ struct TeachingLabsTests {
         if case .options(let options) = quiz.response { options } else { nil }
     }
 
-    @Test("Shown lines and default controls solve at most one step of a lab, and five in all")
+    @Test("Shown lines and default controls solve at most one step of a lab, and five in all", .slow)
     func shownCommandsOnly() throws {
         #expect(Self.labs.count >= 27)
         var guided: [(lab: String, step: Int)] = []
