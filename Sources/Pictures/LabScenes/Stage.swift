@@ -33,7 +33,7 @@ package struct Stage: Sendable {
     package let present: any Scene
     /// The scene at the end of the previous try.
     package var previous: (any Scene)?
-    /// The maximum extents over the step's tries.
+    /// The extents that the step's tries share.
     package var extents: [Scale: Double] = [:]
 
     /// - Parameter kind: A scene that the learner has chosen instead of the step's.

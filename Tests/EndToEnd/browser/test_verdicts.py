@@ -113,7 +113,7 @@ def test_a_scene_over_time_keeps_its_axis_and_the_previous_try(start):
     assert axis and ticks.all_text_contents() == axis
 
 
-def test_the_waterfall_keeps_the_axis_of_the_longest_try(start):
+def test_the_waterfall_keeps_the_axis_of_earlier_tries(start):
     person = start(":try workers=1", lab="requests")
     tick = person.page.locator("#scene text:visible", has_text=re.compile("^5 s$"))
     expect(tick).to_be_visible()

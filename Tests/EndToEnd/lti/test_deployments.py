@@ -15,7 +15,6 @@ from .servers import LAB, Balancer
 from .world import World
 
 
-@pytest.mark.slow
 def test_behind_nginx(world, browser, tmp_path):
     """Deep linking, launches and grades work with HTTPS and a path prefix."""
     port = free_port()

@@ -68,7 +68,9 @@ package final class Canvas {
     }
 
     /// The maximum of a scale: `needed`, or the largest value of the playback or of an earlier try if that is greater.
-    func extent(of scale: Scale, needed: Double) -> Double { max(needed, options.extents[scale] ?? 0) }
+    func extent(of scale: Scale, needed: Double) -> Double {
+        scale.extent(needed: needed, shared: options.extents[scale] ?? 0)
+    }
 
     // MARK: Groups
 

@@ -84,10 +84,12 @@ package struct RequestsScene: Scene {
             judged[index].maxSeconds = goal.unit == "s" ? goal.limit : goal.limit / 1_000
         }
         let rows = Waterfall.rows(of: judged, maxLines: maxLines)
-        let shared = Micros(canvas.extent(of: .requestTime, needed: 0))
         canvas.views(count: rows.count) { opened, ids in
+            var waterfall = Waterfall(rows, opening: opened, maxLines: maxLines)
             // Opening another row zooms in on it.
-            let waterfall = Waterfall(rows, opening: opened, maxLines: maxLines, sharedExtent: opened == 0 ? shared : 0)
+            if opened == 0 {
+                waterfall.extent = Micros(canvas.extent(of: .requestTime, needed: Double(waterfall.extent)))
+            }
             WaterfallDrawing(waterfall, on: canvas).draw(linkingTo: ids)
         }
     }

@@ -23,8 +23,6 @@ struct Waterfall {
     private static let maxBrackets = 3
     /// Other rows are cut off at this multiple of the open one, which would otherwise be too small to read.
     private static let maxStretch = 1.5
-    /// A shared axis that is longer than this multiple of its own would make all bars too small to read.
-    private static let maxSharedStretch: Micros = 10
 
     /// The axis of requests that were all refused at once.
     private static let emptyExtent: Micros = 1_000
@@ -32,10 +30,9 @@ struct Waterfall {
     let opened: Int
     let entries: [Entry]
     /// The length of the time axis.
-    let extent: Micros
+    var extent: Micros
 
-    /// - Parameter sharedExtent: The length of the axis in other tries or frames.
-    init(_ rows: [RequestRow], opening opened: Int, maxLines: Int, sharedExtent: Micros = 0) {
+    init(_ rows: [RequestRow], opening opened: Int, maxLines: Int) {
         let open = Self.entries(of: rows[opened], at: opened, maxLines: maxLines - rows.count + 1)
         self.opened = opened
         entries = rows.indices.flatMap { $0 == opened ? open : [.request($0, rows[$0].closedLine)] }
@@ -43,8 +40,7 @@ struct Waterfall {
         var longest = rows.map(\.extent).max() ?? 0
         for case .bracket(let bracket) in open { longest = max(longest, bracket.end) }
         let wanted = own > 0 ? min(longest, Micros(Double(own) * Self.maxStretch)) : longest
-        let needed = wanted > 0 ? wanted : Self.emptyExtent
-        extent = sharedExtent <= needed * Self.maxSharedStretch ? max(needed, sharedExtent) : needed
+        extent = wanted > 0 ? wanted : Self.emptyExtent
     }
 
     /// The rows that fit beside the details of the first. They stay the same when another one is opened.

@@ -6,7 +6,7 @@ import LabViews
 import Scenes
 import Synchronization
 
-/// Draws the previous try into the chart or the scene of the current one. No scale shrinks within a step.
+/// Draws the previous try into the chart or the scene of the current one, and keeps their scales.
 ///
 /// It remembers the charts and scenes that were drawn, so that no earlier try is simulated again.
 struct TryComparison: Sendable {
@@ -24,11 +24,16 @@ struct TryComparison: Sendable {
         var previous: (any Scene)?
     }
 
+    private struct Scaled {
+        var number: Int = 0
+        var extents: [Scale: Double] = [:]
+    }
+
     private final class Charts: Sendable {
         let step: Int
         let drawn = Mutex<[String: Drawn]>([:])
         let shown = Mutex(Shown())
-        let extents = Mutex<[String: [Scale: Double]]>([:])
+        let scaled = Mutex<[String: Scaled]>([:])
 
         init(step: Int) { self.step = step }
     }
@@ -83,20 +88,24 @@ struct TryComparison: Sendable {
         }
     }
 
-    /// The maximum extents of this scene, and of those that earlier tries showed of the same run.
+    /// The extents of this try. Its first scene decides them, together with those of the same run in earlier tries.
     fileprivate func extents(including scene: any Scene) -> [Scale: Double] {
-        let own = scene.extents
         let key = "\(name) \(scene.kind)"
-        return charts.extents.withLock { all in
-            let merged = own.merging(all[key] ?? [:]) { max($0, $1) }
-            all[key] = merged
-            return merged
+        return charts.scaled.withLock { all in
+            var scaled = all[key] ?? Scaled()
+            if scaled.number == number { return scaled.extents }
+            scaled.number = number
+            for (scale, needed) in scene.extents where scale.isKeptAcrossTries {
+                scaled.extents[scale] = scale.extent(needed: needed, shared: scaled.extents[scale] ?? 0)
+            }
+            all[key] = scaled
+            return scaled.extents
         }
     }
 }
 
 extension Stage {
-    /// The stage on the scales of earlier tries, and with the previous one if its scene is itself a chart over time.
+    /// The stage on the scales of earlier tries, with the previous try if its scene is itself a chart over time.
     func comparingTries(of live: LiveAttempt) -> Stage {
         guard let comparison = TryComparison(live) else { return self }
         var stage = self
