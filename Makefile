@@ -2,19 +2,20 @@ SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 SETUP := setup-package setup-test setup-integration setup-all
 .PHONY: run serve demo playable build build-quick dev package wheel release install uninstall setup setup-install \
-	$(SETUP) build-tests build-gate lint test test-integration test-all bundle record record-release screenshots site format clean
+	$(SETUP) build-tests build-gate lint test test-integration test-all bundle record record-release screenshots \
+	site format clean
 
 PROGRAM := .build/release/shardlab
 QUICK_PROGRAM := .build/quick/release/shardlab
 # `run`, `serve` and `demo` use the full program if it has been built, and the quick one otherwise.
 PLAYED = $$([ -x $(PROGRAM) ] && echo $(PROGRAM) || echo $(QUICK_PROGRAM))
-FULL_BUILD_TIME := 16 to 40 minutes on two cores
 RESUME := If you interrupt it, make resumes it.
+FULL_ESTIMATE := [ -x $(PROGRAM) ] || echo "The full build takes 16 to 40 minutes on two cores. $(RESUME)"
 QUICK_ESTIMATE := The quick build takes 7 to 16 minutes on two cores. $(RESUME)
 UPDATE_TIME := Updating it takes a few seconds, or minutes if the sources have changed.
 export SHARDLAB_COMMIT := $(shell git describe --always --dirty --exclude '*' 2>/dev/null)
 # SwiftPM compiles all manifests again whenever the environment changes, which takes half a minute.
-unexport MAKEFLAGS MFLAGS MAKEOVERRIDES CONTINUE DESTDIR FILTER PREFIX SUITE_JOBS SUITES TEST
+unexport MAKEFLAGS MFLAGS MAKEOVERRIDES CONTINUE DESTDIR FILTER PREFIX SHLVL SUITE_JOBS SUITES TEST
 
 DEMO = data=$$(mktemp -d); trap 'rm -rf "$$data"' EXIT; failed=0; \
 	for lab in overview setup execute; do \
@@ -43,7 +44,7 @@ build-quick: setup
 	@.ci/build quick shardlab
 
 build: setup
-	@[ -x $(PROGRAM) ] || echo "The full build takes $(FULL_BUILD_TIME). $(RESUME)"
+	@$(FULL_ESTIMATE)
 	@.ci/build release shardlab
 
 # The incremental debug build. TEST runs a Swift test target, a pytest file or `record` against it.
@@ -96,8 +97,9 @@ setup-install: $(if $(SUDO_USER),,setup)
 build-tests: build
 	@SHARDLAB_TESTS=$${SHARDLAB_TESTS:-all} .ci/build release ShardLabPackageTests
 
-# The full program and the gate's Swift tests. The tests come first, so that they compile beside the last modules.
+# The full program and the gate's Swift tests. The tests come first, to compile in parallel with the last modules.
 build-gate: setup
+	@$(FULL_ESTIMATE)
 	@.ci/build release ShardLabPackageTests
 	@.ci/build release shardlab
 

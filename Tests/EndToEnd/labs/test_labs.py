@@ -15,7 +15,7 @@ TIMEOUT_FOR_MANY_SEEDS = 25 * 60
 INCIDENTS = {
     "on-call/checkout": "retry-storm", "on-call/full-disk": "jumbo-chunks", "on-call/slow-queries": "new-filter",
     "on-call/slow-writes": "rising-keys"}
-# Their wrong answers would take most of this suite's time, so the gate plays only their solutions.
+# Their wrong answers would take most of this suite's time, so the gate runs only their solutions.
 EXPENSIVE = """
     elastic/manager elastic/resource-scaling mongodb/connection-pools mongodb/queries mongodb/regional-reads
     mongodb/removing-a-shard mongodb/safe-writes on-call/full-disk on-call/slow-writes operations/maintenance
