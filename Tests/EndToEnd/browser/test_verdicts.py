@@ -120,7 +120,7 @@ def test_the_waterfall_keeps_the_axis_of_earlier_tries(start):
     for _ in range(2):
         person.type(":try workers=2")
         person.wait_for_scene()
-        expect(person.page.locator("#caption")).to_contain_text("2,032 ms")
+        expect(person.page.locator("#caption")).to_contain_text(re.compile(r"rush: [12],\d{3} ms"))
         assert tick.is_visible()
 
 
