@@ -1072,34 +1072,38 @@ static const unsigned char file_266[] = {
 };
 
 static const unsigned char file_267[] = {
-#embed "released/0.2.0.tar.gz"
+#embed "released/0.14.0.tar.gz"
 };
 
 static const unsigned char file_268[] = {
-#embed "released/0.3.0.tar.gz"
+#embed "released/0.2.0.tar.gz"
 };
 
 static const unsigned char file_269[] = {
-#embed "released/0.4.0.tar.gz"
+#embed "released/0.3.0.tar.gz"
 };
 
 static const unsigned char file_270[] = {
-#embed "released/0.5.0.tar.gz"
+#embed "released/0.4.0.tar.gz"
 };
 
 static const unsigned char file_271[] = {
-#embed "released/0.6.0.tar.gz"
+#embed "released/0.5.0.tar.gz"
 };
 
 static const unsigned char file_272[] = {
-#embed "released/0.7.0.tar.gz"
+#embed "released/0.6.0.tar.gz"
 };
 
 static const unsigned char file_273[] = {
-#embed "released/0.8.0.tar.gz"
+#embed "released/0.7.0.tar.gz"
 };
 
 static const unsigned char file_274[] = {
+#embed "released/0.8.0.tar.gz"
+};
+
+static const unsigned char file_275[] = {
 #embed "released/0.9.0.tar.gz"
 };
 
@@ -1371,14 +1375,15 @@ static const struct bundled_file files[] = {
     {"released/0.11.0.tar.gz", file_264, sizeof file_264},
     {"released/0.12.0.tar.gz", file_265, sizeof file_265},
     {"released/0.13.0.tar.gz", file_266, sizeof file_266},
-    {"released/0.2.0.tar.gz", file_267, sizeof file_267},
-    {"released/0.3.0.tar.gz", file_268, sizeof file_268},
-    {"released/0.4.0.tar.gz", file_269, sizeof file_269},
-    {"released/0.5.0.tar.gz", file_270, sizeof file_270},
-    {"released/0.6.0.tar.gz", file_271, sizeof file_271},
-    {"released/0.7.0.tar.gz", file_272, sizeof file_272},
-    {"released/0.8.0.tar.gz", file_273, sizeof file_273},
-    {"released/0.9.0.tar.gz", file_274, sizeof file_274},
+    {"released/0.14.0.tar.gz", file_267, sizeof file_267},
+    {"released/0.2.0.tar.gz", file_268, sizeof file_268},
+    {"released/0.3.0.tar.gz", file_269, sizeof file_269},
+    {"released/0.4.0.tar.gz", file_270, sizeof file_270},
+    {"released/0.5.0.tar.gz", file_271, sizeof file_271},
+    {"released/0.6.0.tar.gz", file_272, sizeof file_272},
+    {"released/0.7.0.tar.gz", file_273, sizeof file_273},
+    {"released/0.8.0.tar.gz", file_274, sizeof file_274},
+    {"released/0.9.0.tar.gz", file_275, sizeof file_275},
 };
 
 size_t bundled_file_count(void) { return sizeof files / sizeof files[0]; }

@@ -6,7 +6,7 @@ package struct Release: Sendable, Hashable {
     package let behaviour: Int
 
     /// The version of this program.
-    package static let version = "0.14.0"
+    package static let version = "0.15.0"
     package static let current = Release(version: version, behaviour: Behaviour.current)
 
     /// Oldest first. Each has a folder of its name in `Tests/Support/Released`, and an archive of its labs.
@@ -26,6 +26,7 @@ package struct Release: Sendable, Hashable {
         Release(version: "0.11.0", behaviour: 20),
         Release(version: "0.12.0", behaviour: 21),
         Release(version: "0.13.0", behaviour: 22),
+        Release(version: "0.14.0", behaviour: 23),
     ]
 
     /// Oldest first.

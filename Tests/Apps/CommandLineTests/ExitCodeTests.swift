@@ -61,7 +61,7 @@ extension CommandLineTests {
         @Test("Successful commands exit with 0")
         func answers() throws {
             let shardlab = try Shardlab()
-            #expect(try shardlab("--version").output == "0.14.0\n")
+            #expect(try shardlab("--version").output == "0.15.0\n")
             let list = try shardlab("list", "--plain")
             #expect(list.status == 0)
             let row =

@@ -18,6 +18,19 @@ extension CommandLineTests {
         private static let versions = ["0.1.0", "0.1.0+202612230745", "0.2.0"]
         /// The folders that `Tests/EndToEnd/release/record.py` wrote; builds between releases have none.
         private static let typed = Release.earlier.map(\.version).filter { !$0.contains("+") }.map { "\($0)/typed" }
+        /// The gate replays all work of these, and only `legacySamples` of the other `typed` folders.
+        private static let newest = Array(typed.suffix(2))
+        /// The typed solutions that need a rule in a `Legacy` folder, which names them.
+        private static let legacySamples: [String: [String]] = [
+            "0.1.0/typed": ["scale-up/overview", "scale-out/setup", "scale-out/execute"],
+            "0.2.0/typed": ["elastic/multi-region", "mongodb/regional-reads", "scale-out/setup", "scale-out/execute"],
+            "0.3.0/typed": ["scale-out/setup", "scale-out/execute"],
+            "0.4.0/typed": ["scale-out/setup", "scale-out/execute"],
+            "0.5.0/typed": ["scale-out/setup", "scale-out/execute"],
+            "0.6.0/typed": ["on-call/full-disk"],
+            "0.10.0/typed": ["operations/restore"],
+            "0.11.0/typed": ["operations/restore"],
+        ]
 
         private func file(_ name: String, of version: String) -> URL {
             Checkout.released.appending(path: "\(version)/\(name)")
@@ -96,7 +109,8 @@ extension CommandLineTests {
             let records = try records(Data(shardlab("progress", "--json").output.utf8))
             try #require(records.count == recorded.count)
             for (record, recorded) in zip(records, recorded) { expect(record, toHold: recorded) }
-            let resumed = resumable(recorded)
+            let isReplayed = sampled((Self.versions + Self.newest).contains(version), full: true)
+            let resumed = isReplayed ? resumable(recorded) : []
             for row in resumed.map({ recorded[$0] }) {
                 let text = { (key: String) in "\(row[key] ?? NSNull())" }
                 let run = try shardlab(
@@ -141,14 +155,17 @@ extension CommandLineTests {
             }
         }
 
-        @Test("A typed solution of every lab verifies with the same points, step by step", arguments: typed)
+        @Test(
+            "A typed solution of every lab verifies with the same points, step by step",
+            arguments: sampled(legacySamples.keys.sorted() + newest, full: typed))
         func typedSolutions(folder: String) throws {
             let shardlab = try shardlab(folder)
             let archive = file("submissions.tar.xz", of: folder).path
             try TestProcess.output(of: ["python3", "-m", "tarfile", "--extract", archive], in: shardlab.folder)
             let json = try Data(contentsOf: file("points.json", of: folder))
             let recorded = try JSONDecoder().decode([String: [Int]].self, from: json)
-            let files = recorded.keys.sorted().map { $0.replacing("/", with: "-") + ".submission" }
+            let labs = sampled(Self.legacySamples[folder], full: nil) ?? recorded.keys.sorted()
+            let files = labs.map { $0.replacing("/", with: "-") + ".submission" }
             var points: [String: [Int]] = [:]
             for record in try records(Data(shardlab(["verify", "--json"] + files).output.utf8)) {
                 let result = try #require(record["result"] as? Record)
@@ -157,13 +174,12 @@ extension CommandLineTests {
                     (result["steps"] as? [Record])?.compactMap { $0["points"] as? Int }
             }
             #expect(!points.isEmpty)
-            #expect(points == recorded)
+            #expect(points == recorded.filter { labs.contains($0.key) })
         }
 
-        /// In the gate, `progress` opens and continues the same attempts of every release.
         @Test(
             "Unfinished work verifies with the same points, before and after it is continued",
-            arguments: sampled(every: 6, of: typed))
+            arguments: sampled(newest, full: typed))
         func unfinished(folder: String) throws {
             let shardlab = try shardlab(folder)
             for row in try recorded("progress.json", of: folder) {

@@ -12,7 +12,6 @@ import lzma
 import re
 import shutil
 import sqlite3
-from itertools import pairwise
 from urllib.parse import urlencode
 
 import pytest
@@ -24,9 +23,7 @@ from support.visitor import Visitor
 VERSIONS = sorted((file.parent.name for file in RELEASED.glob("*/links.json")),
                   key=lambda version: [int(part) for part in version.split(".")])
 # The releases that began with an empty store.
-FRESH = {"0.3.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0", "0.13.0"}
-# The releases whose stores no other continued. Together they have all work.
-FINAL = {version for version, later in pairwise(VERSIONS) if later in FRESH} | {VERSIONS[-1]}
+FRESH = {"0.3.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0", "0.13.0", "0.14.0"}
 POSTGRES_DUMP = "store.pgdump.sql.xz"
 # These depend on the time at which they are read.
 CHANGING = {"stuck"}
@@ -44,31 +41,31 @@ ENDED_ATTEMPTS["0.9.0"] = {("Learner B", "orchard/exam")}
 ENDED_ATTEMPTS["0.10.0"] = {("Learner B", "bakery/exam")}
 ENDED_ATTEMPTS["0.11.0"] = {("Learner B", "dairy/exam"), ("Learner C", "dairy/exam")}
 ENDED_ATTEMPTS["0.13.0"] = ENDED_ATTEMPTS["0.12.0"] = {(f"Learner {letter}", "bakery/exam") for letter in "BCD"}
+ENDED_ATTEMPTS["0.14.0"] = {
+    ("Learner B", "garden/midterm-index"), ("Learner B", "garden/midterm-order"), ("Learner D", "garden/final-budget")}
 # Exams that ended without an input. They have a grade of 0, but nothing to verify.
 EMPTY_EXAMS = {"0.11.0": {("Learner C", "dairy/exam")}, "0.12.0": {("Learner D", "bakery/exam")}}
 EMPTY_EXAMS["0.13.0"] = EMPTY_EXAMS["0.12.0"]
+# The part in which a learner continues after starting an exam, by the exam's number.
+FIRST_PARTS = {825939: "garden/final-index"}
 # The fixtures for files that only some releases recorded.
 OPTIONAL_FILES = {
     "unfinished": "unfinished.json", "mistakes": "mistakes.json", "skills": "skills.json", "downloads": "files.json",
-    "written": "written.json", "codes": "codes.json"}
+    "written": "written.json", "codes": "codes.json", "exams": "exams.json", "pages": "pages.json"}
 
 
-def level(test, version, database, oldest):
-    """The gate has all cases of the oldest release, which needs every migration, and all data of the others.
-
-    Replays take most of the time, and submitting a store would repeat those of its released submissions.
-    """
-    if version == oldest:
-        return ()
-    if test in (
-            test_unfinished_attempts_continue, test_verify_and_class_report_the_grades,
-            test_classes_keep_their_labs_and_admission):
-        is_in_gate = version in FINAL and database == "sqlite"
-    elif test in (test_only_commands_that_write_migrate, test_stored_work_is_submitted_and_verified_with_the_same_points):
+def level(test, version, database):
+    """The gate opens and migrates the store of every release, and replays only the work of the newest two."""
+    if test in (test_progress_is_the_same, test_links_join_codes_and_grades_are_the_same):
+        is_in_gate = True
+    elif test in (test_only_commands_that_write_migrate, test_classes_keep_their_labs_and_admission):
+        # The oldest store needs every migration.
+        is_in_gate = version in (VERSIONS[0], VERSIONS[-1])
+    elif test is test_stored_work_is_submitted_and_verified_with_the_same_points:
+        # This repeats the replays of the released submissions.
         is_in_gate = version == VERSIONS[-1]
     else:
-        is_in_gate = database == "sqlite" or test in (
-            test_progress_is_the_same, test_links_join_codes_and_grades_are_the_same)
+        is_in_gate = version in VERSIONS[-2:] and database == "sqlite"
     return () if is_in_gate else pytest.mark.slow
 
 
@@ -77,8 +74,7 @@ def pytest_generate_tests(metafunc):
     versions = [each for each in VERSIONS if all((RELEASED / each / file).exists() for file in needed)]
     databases = ["sqlite", "postgres"] if "store" in metafunc.fixturenames else ["sqlite"]
     metafunc.parametrize("release", [
-        pytest.param((version, database), id=f"{version}-{database}",
-                     marks=level(metafunc.function, version, database, versions[0]))
+        pytest.param((version, database), id=f"{version}-{database}", marks=level(metafunc.function, version, database))
         for version in versions for database in databases
         if database == "sqlite" or (RELEASED / version / POSTGRES_DUMP).exists()])
 
@@ -116,6 +112,16 @@ def written(folder):
 @pytest.fixture
 def codes(folder):
     return recorded(folder, "codes.json")
+
+
+@pytest.fixture
+def exams(folder):
+    return recorded(folder, "exams.json")
+
+
+@pytest.fixture
+def pages(folder):
+    return recorded(folder, "pages.json")
 
 
 def folders_up_to(folder):
@@ -198,7 +204,8 @@ def export_path(name):
     if match := re.fullmatch(r"answers-class-(\d+)-(on-call|\w+)-([\w-]+)\.csv", name):
         return "/classes/{}/answers/{}/{}".format(*match.groups())
     number, form = re.fullmatch(r"grades-class-(\d+)-?(\w*)\.csv", name).groups()
-    return f"/classes/{number}/grades.csv" + ("" if form == "import" else f"?form={form or 'plain'}")
+    query = {"": "?form=plain", "import": "", "canvas": "?form=platform"}.get(form, f"?form={form}")
+    return f"/classes/{number}/grades.csv{query}"
 
 
 def filled_cells(text):
@@ -257,7 +264,10 @@ def test_links_join_codes_and_grades_are_the_same(server, folder):
 def test_classes_keep_their_labs_and_admission(program, server, folder):
     with contextlib.closing(sqlite3.connect(f"file:{folder}/progress.sqlite?immutable=1", uri=True)) as old:
         classes = old.execute("SELECT id, admission, has_all_labs FROM class").fetchall()
-        assignments = old.execute("SELECT class, lab FROM assignment").fetchall()
+        old.row_factory = sqlite3.Row
+        # The parts of an exam are not in the list of labs.
+        assignments = [
+            (row["class"], row["lab"]) for row in old.execute("SELECT * FROM assignment") if not dict(row).get("exam")]
     write_lab(program.folder)
     server.stop()
     administrator = signed_in(server.start().wait_until_ready(), folder, "(administrator)")
@@ -306,9 +316,17 @@ def test_unfinished_attempts_continue(program, store, server, folder):
     assert [(row["points"], row["passed"], row["inputs"]) for row in after] == expected
 
 
+def text_of(page):
+    return " ".join(html.unescape(re.sub(r"<[^>]*>", "", page)).split())
+
+
 def start_exam(learner, entry):
     """A replaced start code is refused, and the current one starts the exam."""
-    exam = learner.request("GET", f"/labs/{entry['lab']}", status=303).headers["Location"]
+    if "exam" in entry:
+        exam = f"/exams/1/{entry['exam']}"
+        assert f"{entry['minutes']} minutes" in text_of(learner.get(exam))
+    else:
+        exam = learner.request("GET", f"/labs/{entry['lab']}", status=303).headers["Location"]
     learner.post(exam, {"start-code": entry["replaced"]}, 403)
     learner.post(exam, {"start-code": entry["code"]})
 
@@ -320,6 +338,18 @@ def test_exams_keep_their_start_codes(server, folder, codes):
         assert entry["code"] in staff.get(f"{room}/code")
 
 
+def test_exams_with_parts_keep_their_start_codes(server, folder, exams):
+    staff = signed_in(server, folder, "(administrator)")
+    for entry in exams:
+        assert entry["code"] in staff.get(f"/classes/1/exams/{entry['exam']}/code")
+
+
+def test_pages_show_and_withhold_the_same(server, folder, pages):
+    for entry in pages:
+        text = text_of(signed_in(server, folder, entry["who"]).get(entry["path"]))
+        assert [each for each in entry["has"] + entry.get("lacks", []) if each in text] == entry["has"], entry
+
+
 def test_written_answers_and_their_comments_remain(server, folder, written):
     for entry in written:
         assert entry["text"] in signed_in(server, folder, "(administrator)").get(f"/classes/1/answers/{entry['lab']}")
@@ -328,11 +358,13 @@ def test_written_answers_and_their_comments_remain(server, folder, written):
 
 
 def test_drafts_remain_and_further_inputs_earn_the_same_points(program, store, server, folder, unfinished):
-    codes = recorded(folder, "codes.json") if (folder / "codes.json").exists() else []
-    exams = {(entry["learner"], entry["lab"]): entry for entry in codes if "learner" in entry}
+    codes = [entry for file in files(folder, "codes.json") + files(folder, "exams.json")
+             for entry in json.loads(file.read_text())]
+    exams = {(entry["learner"], entry.get("lab") or FIRST_PARTS[entry["exam"]]): entry
+             for entry in codes if "learner" in entry}
     expected = {}
     # Exams come last, because a running one closes all other labs.
-    for entry in sorted(unfinished, key=lambda entry: (entry["learner"], entry["lab"]) in exams):
+    for entry in sorted(unfinished, key=lambda entry: (entry["learner"], entry["lab"]) in exams or "column" in entry):
         learner, path = signed_in(server, folder, entry["learner"]), f"/labs/{entry['lab']}"
         if exam := exams.pop((entry["learner"], entry["lab"]), None):
             start_exam(learner, exam)
@@ -346,6 +378,9 @@ def test_drafts_remain_and_further_inputs_earn_the_same_points(program, store, s
             expected[key] = entry["points"]
             points = {(row["learner"], row["lab"]): row["points"] for row in program.json("progress", *store)}
             assert points[key] == entry["points"], entry
+        if "grade" in entry:
+            grades = filled_cells(signed_in(server, folder, "(administrator)").get("/classes/1/grades.csv?form=plain"))
+            assert float(grades[entry["learner"], entry.get("column", entry["lab"])]) == entry["grade"], entry
     for key, skill in current_skills(program, store).items():
         if key in expected:
             assert (skill["level"], skill["solvedWithoutHints"]) == ("solved without hints", 1), key
