@@ -234,7 +234,8 @@ struct JoinTests {
         #expect(admitted(1_000, code, from: "room") == 1_000)
         #expect(admitted(100, nil, from: "room") == 60)
         #expect(admitted(1, other, from: "room") == 0 && admitted(30, code, from: "room") == 30)
-        #expect((0..<20).map { admitted(60, nil, from: "\($0)") }.reduce(70, +) == 600)
+        let counts = (0..<20).map { admitted(60, nil, from: "\($0)") }
+        #expect(counts.reduce(70, +) == 600)
         #expect(admitted(1, code, from: "elsewhere") == 0 && admitted(1, code, from: "room") == 1)
         #expect(admitted(3_000, nil, from: "room") == 0 && admitted(1, code, from: "room") == 0)
         #expect(admitted(1, other, from: "room", after: 60) == 1)

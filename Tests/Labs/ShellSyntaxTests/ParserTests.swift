@@ -14,7 +14,7 @@ import Testing
     }
 
     /// `^` marks the column at which the message must point.
-    @Test(arguments: [
+    static let refusals: [(String, String, String)] = [
         ("1 +", "   ^", "Unexpected end of input."),
         ("sh.addShard('a'", "               ^", ") is missing in a call: found the end."),
         ("f(1 2)", "    ^", ") is missing in a call: found 2."),
@@ -52,7 +52,10 @@ import Testing
         ("[, a].length", " ^", "A value is missing before the comma."),
         ("f(, 1)", "  ^", "A value is missing before the comma."),
         ("grün.", "     ^", "A name is missing after the dot: found the end."),
-    ]) func refusesAtTheColumn(_ source: String, _ mark: String, _ message: String) {
+    ]
+
+    @Test(arguments: refusals)
+    func refusesAtTheColumn(_ source: String, _ mark: String, _ message: String) {
         guard case .failure(let diagnostic) = Parser.parse(source) else {
             Issue.record("accepted: \(source)")
             return

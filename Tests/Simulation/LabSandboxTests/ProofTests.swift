@@ -51,7 +51,8 @@ import Testing
         #expect(Set(totals) == [320, 480, 640])
         #expect(totals == totals.sorted())
         let used = disks.compactMap { $0["disk_used"]?.double }
-        #expect(try #require(used.last) > (try #require(used.first)) + 3)
+        let growth = try #require(used.last) - #require(used.first)
+        #expect(growth > 3)
         for (total, after) in [(480.0, 100), (640.0, 400)] {
             let joined = try #require(disks.first { $0["disk_total"]?.double == total }?["ts"])
             let before = times.count { BSONValue.compare($0["ts"] ?? .null, joined) < 0 }

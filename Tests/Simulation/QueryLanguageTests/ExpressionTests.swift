@@ -16,7 +16,7 @@ import Testing
         #expect(code { _ = try Expression(parsing: mapped).evaluate([:], .none) } == 146)
     }
 
-    @Test(arguments: [
+    static let results: [(String, String)] = [
         (#"{"$add": ["$i", 1]}"#, "8"), (#"{"$add": [2147483647, 1]}"#, #"{"$numberLong": "2147483648"}"#),
         (#"{"$add": ["$missing", 1]}"#, "null"), (#"{"$subtract": [5, 2.5]}"#, "2.5"), (#"{"$divide": [7, 2]}"#, "3.5"),
         (#"{"$mod": [-7, 3]}"#, "-1"), (#"{"$pow": [5, 2]}"#, "25"), (#"{"$round": [19.25, 1]}"#, "19.2"),
@@ -62,7 +62,9 @@ import Testing
         (#"{"$sortArray": {"input": "$o", "sortBy": {"x": -1}}}"#, #"[{"x": 2}, {"x": 1}]"#),
         (#"{"$regexMatch": {"input": "$s", "regex": "^HE", "options": "i"}}"#, "true"),
         (#"{"$cmp": [null, "$missing"]}"#, "1"),
-    ])
+    ]
+
+    @Test(arguments: results)
     func computesAsTheServerDoes(_ expression: String, _ expected: String) throws {
         let document = try json(
             #"{"i": 7, "s": "hello", "l": [1, 2, 3], "o": [{"x": 1}, {"x": 2}], "d": {"$date": "2026-01-01T06:30:15.250Z"}}"#

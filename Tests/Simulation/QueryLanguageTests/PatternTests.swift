@@ -3,7 +3,7 @@ import Testing
 @testable import QueryLanguage
 
 @Suite struct DocumentsPatternTests {
-    @Test(arguments: [
+    static let matches: [(String, String, String, Bool)] = [
         ("abc", "", "xabcx", true), ("^abc$", "", "abcd", false), ("a.c", "", "a\nc", false),
         ("a.c", "s", "a\nc", true),
         ("^b", "m", "a\nb", true), ("^b", "", "a\nb", false), ("ABC", "i", "xabc", true), ("a b # c", "x", "ab", true),
@@ -16,7 +16,9 @@ import Testing
         (#"^\H\V$"#, "", "ab", true), (#"a\040b"#, "", "a b", true), (#"^[\101-\132]+$"#, "", "ABC", true),
         (#"^\d {3}$"#, "x", "123", true), (#"^\Qab\E+$"#, "", "abb", true), ("^$", "m", "one line\n", false),
         ("[[:^alpha:]]", "", "ab", false), (#"(*UCP)^\w\b"#, "", "é", true), (#"(*UCP)[^\W\d]"#, "", "٣-", false),
-    ])
+    ]
+
+    @Test(arguments: matches)
     func matchesAsPCRE(_ pattern: String, _ options: String, _ text: String, _ expected: Bool) throws {
         #expect(try Pattern(pattern, options: options).matches(text) == expected)
     }

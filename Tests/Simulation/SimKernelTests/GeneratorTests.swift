@@ -53,7 +53,8 @@ import Testing
         var generator = Generator(seed: 11)
         let drawn = (0..<100_000).map { _ in generator.exponential(mean: 4) }
         let mean = drawn.reduce(0, +) / 100_000
-        #expect(abs(mean - 4) < 3 * 4 / 316.0)
+        let standardError = 4 / 316.0
+        #expect(abs(mean - 4) < 3 * standardError)
         let beyond = Double(drawn.count { $0 > 8 }) / 100_000
         #expect(abs(beyond - Arithmetic.exp(-2)) < 0.004)
     }

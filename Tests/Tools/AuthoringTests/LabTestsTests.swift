@@ -25,8 +25,9 @@ struct LabTestsTests {
         #expect(tests.progress == (0, 6))
         let reports = tests.run()
         #expect(tests.progress == (6, 6))
+        let lines = reports.flatMap { LabReportText.lines($0, in: workspace.library) }
         #expect(
-            reports.flatMap { LabReportText.lines($0, in: workspace.library) } == [
+            lines == [
                 "shop/first: 8 tests passed with 1 seed.",
                 "\(workspace.labs)/web/second.md:45: Insert documents: wrong answer \"a <b>\" (learner-1): "
                     + "It should fail \"Other\", but fails \"The documents are there\".",

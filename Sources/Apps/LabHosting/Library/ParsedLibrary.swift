@@ -94,7 +94,8 @@ final class ParsedLibrary: Sendable {
     /// Two classes can upload different labs under one id, so uploads are recorded for each class.
     private func recordPuzzles(at revisions: [Int]) throws(StoreError) {
         let labs = merged.withLock { $0?.catalogue.labs } ?? [:]
-        let own = folders.map { $0.listing() }.filter { $0.source == .own || $0.source == .shipped }.flatMap(\.labIDs)
+        let listings = folders.map { $0.listing() }
+        let own = listings.filter { [.own, .shipped].contains($0.source) }.flatMap(\.labIDs)
         try classes.progress.recordPuzzles(among: own.compactMap { labs[$0] })
         for (classID, folders) in classFolders {
             let uploaded = folders.flatMap { folder in

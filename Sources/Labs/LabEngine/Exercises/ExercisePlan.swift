@@ -65,8 +65,12 @@ extension StepPlan {
 
     /// The starter code, the answers and the wrong answers of all exercises.
     package var exerciseCode: [String] {
-        exercises.flatMap { [$0.starter] + ($0.answers + $0.wrongs).map(\.code) }
-            + (solutions + wrongs).filter(\.isFileText).map(\.text)
+        let code = exercises.flatMap { exercise -> [String] in
+            let answers = exercise.answers + exercise.wrongs
+            return [exercise.starter] + answers.map(\.code)
+        }
+        let files = (solutions + wrongs).filter(\.isFileText)
+        return code + files.map(\.text)
     }
 
     /// The file that the step's exercise edits.

@@ -113,7 +113,8 @@ package enum LabPath {
 
     /// `topic/name`: the last two parts of the path without the extension; a path of one part has no topic.
     package static func id(of path: String) -> String {
-        let parts = path.split(separator: "/").map(String.init).filter { $0 != "." && $0 != ".." }
-        return (parts.dropLast().suffix(1) + [name(of: path)]).joined(separator: "/")
+        let parts = path.split(separator: "/").filter { $0 != "." && $0 != ".." }
+        guard let topic = parts.dropLast().last else { return name(of: path) }
+        return "\(topic)/\(name(of: path))"
     }
 }

@@ -29,7 +29,8 @@ package struct Point: Sendable, Hashable {
         let angle = (turn - turn.rounded()) * 2 * Double.pi
         var (term, sum) = (angle, angle)
         for order in 1...8 {
-            term *= -angle * angle / Double(2 * order * (2 * order + 1))
+            let power = Double(2 * order + 1)
+            term *= -angle * angle / (power * (power - 1))
             sum += term
         }
         return sum

@@ -169,7 +169,8 @@ struct WaterfallDrawing {
     }
 
     private func drawAxis() {
-        let steps = sequence(first: 1 as Micros) { $0 * 10 }.lazy.flatMap { [$0, $0 * 2, $0 * 5] }
+        let powers = sequence(first: 1 as Micros) { $0 * 10 }
+        let steps = powers.lazy.flatMap { (power: Micros) -> [Micros] in [power, power * 2, power * 5] }
         let step = steps.first { Double($0) / Double(waterfall.extent) * plot.width >= 56 } ?? waterfall.extent
         for time in stride(from: 0, through: waterfall.extent, by: Int(step)) {
             if !canvas.isNarrow {

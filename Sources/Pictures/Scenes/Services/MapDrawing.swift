@@ -45,8 +45,10 @@ struct MapDrawing {
     /// In front of a box that can be resized, a column of dots for each tripling of its backlog.
     private static func queue(_ content: MapBox, _ box: Rect) -> [(dot: Point, ink: Ink)] {
         let columns = [1, 10, 30, 100, 300].count { content.backlog >= $0 }
-        return (0..<3 * columns).map {
-            (box.left.moved(-7 - 8 * Double($0 / 3), 8 * Double($0 % 3 - 1)), content.health.ink)
+        return (0..<3 * columns).map { (index: Int) in
+            let column = Double(index / 3)
+            let row = Double(index % 3 - 1)
+            return (box.left.moved(-7 - 8 * column, 8 * row), content.health.ink)
         }
     }
 

@@ -29,7 +29,8 @@ struct NewKeysDrawing {
         canvas.named(["hot"]) { drawHotSpot(among: dots, isLow: isLow) }
         var paths: [Int: Path] = [:]
         for (index, dot) in dots.enumerated() {
-            let height: Double = 14 + Double((index * index * 7 + index * 3) % 23) * canvas.pick(0.65, narrow: 0.3)
+            let scatter = index * (index * 7 + 3) % 23
+            let height = 14 + Double(scatter) * canvas.pick(0.65, narrow: 0.3)
             paths[axis.segments[dot.segment].shard, default: Path()] += .line(
                 Point(dot.left, bar.y - height * (isLow ? 0.6 : 1)), Point(dot.left, bar.y - 2))
         }

@@ -177,7 +177,7 @@ struct RangesDrawing {
         // After an insert, a chunk is drawn without its new documents.
         guard axis.inserted == nil, segment.documents > 0 else { return keys }
         let count: String = ShardRowsDrawing.count(segment.documents)
-        let counted = keys.filter { $0.count == 1 }.flatMap { [$0 + [count + " docs"], $0 + [count]] }
+        let counted = keys.filter { $0.count == 1 }.flatMap { [[$0[0], "\(count) docs"], [$0[0], count]] }
         // Two bare numbers would be ambiguous.
         let clear = counted.filter { $0[1] != count || segment.commonValues.first?.string != nil }
         if !segment.commonValues.isEmpty { return clear + keys }

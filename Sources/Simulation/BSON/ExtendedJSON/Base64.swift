@@ -8,7 +8,8 @@ package enum Base64 {
         while index < bytes.count {
             let group = (0..<3).map { index + $0 < bytes.count ? UInt32(bytes[index + $0]) : 0 }
             let bits = group[0] << 16 | group[1] << 8 | group[2]
-            let digits = (0..<4).map { alphabet[Int(bits >> UInt32(18 - 6 * $0) & 63)] }
+            let shifts: [UInt32] = [18, 12, 6, 0]
+            let digits = shifts.map { alphabet[Int(bits >> $0) & 63] }
             let used = min(3, bytes.count - index) + 1
             out += digits.prefix(used)
             out += [UInt8](repeating: 0x3D, count: 4 - used)

@@ -54,7 +54,8 @@ extension Cluster {
             return 0
         }
         balancer.idleInputs = migrations.active.isEmpty ? CopyOnWrite(inputs) : nil
-        WorkMeter.spend(names.count + catalog.zones.count * (1 + names.count / 64))
+        let workPerZone = 1 + names.count / 64
+        WorkMeter.spend(names.count + catalog.zones.count * workPerZone)
         splitAtZoneBounds()
         generator.shuffle(&names)
         var started = 0

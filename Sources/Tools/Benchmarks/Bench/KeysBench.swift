@@ -54,7 +54,10 @@ private struct KeysBench {
             guard wait4(process.id, &status, 0, &usage) > 0, status == 0 else {
                 throw PlainError("shardlab keys failed during the benchmark.", kind: .bug)
             }
-            let times = [usage.ru_utime, usage.ru_stime].map { Double($0.tv_sec) + Double($0.tv_usec) / 1e6 }
+            let times = [usage.ru_utime, usage.ru_stime].map { (time: timeval) -> Double in
+                let fraction = Double(time.tv_usec) / 1e6
+                return Double(time.tv_sec) + fraction
+            }
             sizes.append(Double(usage.ru_maxrss) * 1_024)
             return times.reduce(0, +)
         }

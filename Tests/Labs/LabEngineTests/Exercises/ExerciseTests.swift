@@ -405,23 +405,23 @@ import Testing
         #expect(words.map { finding?.contains($0) == true } ?? (finding == nil), "\(finding ?? "")")
     }
 
-    @Test(
-        "Lint names a misplaced or missing block",
-        arguments: [
-            ("```exercise \"Paid\"\n```", "has no answer"), (parts + query(), "no exercise above"),
-            (function + parts, "cannot have answers"), (query(attributes: "data=mine"), "not a valid value"),
-            ("```exercise\nold\n```\n\n" + query(), "has no title"), (query("db.orders.fnd()"), "fnd"),
-            (query(attributes: "keep data=sandbox"), "cannot be combined"),
-            (query("db.orders.find().sort({ total: 1 }).limit(2)"), "whether the order counts"),
-            ("```js guide\n1\n```\n\n" + query(), "in every mode"),
-            ("```Guides\nLook.\n```\n\n" + query(), "in every mode"),
-            (
-                "```quiz\nask: Which?\noptions:\n  - { text: \"if (a)\\n  b()\", right: true }\n  - { text: No, why: No. }\n```",
-                "on one line"
-            ),
-            (query(attributes: "anyname=a.b"), "nested"),
-            (query(attributes: "ignore=total order=total"), "is ignored"),
-        ])
+    static let misplacedBlocks: [(String, String)] = [
+        ("```exercise \"Paid\"\n```", "has no answer"), (parts + query(), "no exercise above"),
+        (function + parts, "cannot have answers"), (query(attributes: "data=mine"), "not a valid value"),
+        ("```exercise\nold\n```\n\n" + query(), "has no title"), (query("db.orders.fnd()"), "fnd"),
+        (query(attributes: "keep data=sandbox"), "cannot be combined"),
+        (query("db.orders.find().sort({ total: 1 }).limit(2)"), "whether the order counts"),
+        ("```js guide\n1\n```\n\n" + query(), "in every mode"),
+        ("```Guides\nLook.\n```\n\n" + query(), "in every mode"),
+        (
+            "```quiz\nask: Which?\noptions:\n  - { text: \"if (a)\\n  b()\", right: true }\n  - { text: No, why: No. }\n```",
+            "on one line"
+        ),
+        (query(attributes: "anyname=a.b"), "nested"),
+        (query(attributes: "ignore=total order=total"), "is ignored"),
+    ]
+
+    @Test("Lint names a misplaced or missing block", arguments: misplacedBlocks)
     func lint(blocks: String, words: String) {
         #expect(ScenarioLab.lint(Self.text(blocks)).map(\.message).joined().contains(words))
     }

@@ -32,7 +32,8 @@ import Testing
     func aRingsLoadsDifferAsTheFormulaSays(nodes: Int, points: Int) {
         let sample = (0..<200).map { ring -> Double in
             let shares = HashRing(nodes: names(ring, nodes), virtualNodes: points).shares(of: nodes)
-            #expect(abs(shares.reduce(0, +) - 1) < 1e-9)
+            let total = shares.reduce(0, +)
+            #expect(abs(total - 1) < 1e-9)
             let deviation = Spread(shares).deviation
             return deviation * deviation
         }
@@ -66,10 +67,9 @@ import Testing
         #expect(abs(mean - 1.0 / 11) <= 3 * error, "\(mean) +- \(error)")
     }
 
-    @Test(arguments: [
-        (HashComparison.Kind.jump, 1.0 / 11), (.rendezvous, 1.0 / 11), (.modulo, 10.0 / 11),
-    ])
-    func aJoiningNodeTakesItsShare(kind: HashComparison.Kind, expected: Double) {
+    @Test(arguments: [HashComparison.Kind.jump, .rendezvous, .modulo])
+    func aJoiningNodeTakesItsShare(kind: HashComparison.Kind) {
+        let expected: Double = kind == .modulo ? 10 / 11 : 1 / 11
         let comparison = HashComparison()
         let before = comparison.place(keys, by: kind, on: names(0, 10))
         let after = comparison.place(keys, by: kind, on: names(0, 11))

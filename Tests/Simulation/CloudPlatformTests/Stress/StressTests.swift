@@ -31,8 +31,10 @@ import Testing
         world.wait(.seconds(410 as Int64))
         let whole = try #require(try report(&world)["whole"]?.document)
         let requests = try #require(whole["requests"]?.double)
-        #expect(abs(requests - 20_000) < 3 * 141.5)
-        #expect(abs(try #require(whole["throughput"]?.double) - 50) < 3 * 141.5 / 400)
+        let throughput = try #require(whole["throughput"]?.double)
+        let tolerance = 3 * 141.5
+        #expect(abs(requests - 20_000) < tolerance)
+        #expect(abs(throughput - 50) < tolerance / 400)
         // Successive sojourn times are correlated: at rho .5 the effective sample size is a tenth.
         for (key, expected) in [
             ("meanMs", 20.0), ("p50Ms", 13.863), ("p90Ms", 46.052), ("p95Ms", 59.915), ("p99Ms", 92.103),

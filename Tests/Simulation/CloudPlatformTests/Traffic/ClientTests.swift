@@ -38,8 +38,9 @@ import Testing
         let first = try world.figures(of: "users").issued
         world.advance(to: 200 * Self.second)
         let second = try world.figures(of: "users").issued - first
-        #expect(abs(Double(first) - 5_000) < 3 * 71)
-        #expect(abs(Double(second) - 2_000) < 3 * 45)
+        // Three standard deviations.
+        #expect(abs(Double(first) - 5_000) < 213)
+        #expect(abs(Double(second) - 2_000) < 135)
     }
 
     /// Evenly spaced arrivals with a fixed service time never wait (D/D/1).

@@ -35,7 +35,7 @@ struct BalancingTests {
         for (first, second) in zip(history, history.dropFirst()) { #expect(second.start - first.end == 1_000_000) }
         let bytes = harness.cluster.shardFacts.map(\.bytes)
         #expect(bytes[0] - bytes[1] < 3 * 8 * 1024 * 1024)
-        #expect(harness.documents().reduce(0, +) == 64 * 1024)
+        #expect(harness.documents().reduce(0, +) == 65_536)
         #expect(harness.faults == [])
     }
 
@@ -75,7 +75,7 @@ struct BalancingTests {
         let completed = harness.run(["removeShard": "shard-02"])
         #expect(completed["state"]?.string == "completed")
         #expect(harness.cluster.shardNames == ["shard-01", "shard-03"])
-        #expect(harness.documents().reduce(0, +) == 8 * 1024)
+        #expect(harness.documents().reduce(0, +) == 8_192)
         #expect(harness.faults == [])
     }
 

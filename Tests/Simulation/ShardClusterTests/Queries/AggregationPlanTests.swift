@@ -123,8 +123,10 @@ import Testing
         #expect(plan([["$group": ["_id": "$a"]]], hint: ["$natural": 1]) == "COLLSCAN 0 50")
         #expect(plan([["$group": ["_id": "$a"]]], hint: "ab") == "\(covered) 4 0")
         #expect(results([sort, first]).map { $0["x"]?.int64 } == [3, 0, 1, 2])
-        #expect(results([sort, last]).map { $0["x"]?.int64 }.sorted { ($0 ?? 0) < ($1 ?? 0) } == [45, 46, 47, 49])
-        #expect(results([["$group": ["_id": "$f.g"]]]).map { $0["_id"] } == [2, 1, 0])
+        let lastValues = results([sort, last]).compactMap { $0["x"]?.int64 }
+        #expect(lastValues.sorted() == [45, 46, 47, 49])
+        let groups = results([["$group": ["_id": "$f.g"]]])
+        #expect(groups.map { $0["_id"] } == [2, 1, 0])
     }
 
     /// The same for generated documents: few duplicates are scanned, many are skipped, and the statistics agree.

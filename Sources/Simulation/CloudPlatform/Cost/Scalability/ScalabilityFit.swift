@@ -83,7 +83,10 @@ struct ScalabilityFit: Sendable {
                 for column in step...count { matrix[row][column] -= factor * matrix[step][column] }
             }
         }
-        return (0..<count).map { matrix[$0][count] / matrix[$0][$0] / scales[$0] }
+        return (0..<count).map { (index: Int) -> Double in
+            let row = matrix[index]
+            return row[count] / row[index] / scales[index]
+        }
     }
 
     private static func product(_ rows: [[Double]], _ first: Int, _ second: Int) -> Double {
