@@ -2,18 +2,18 @@ SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 SETUP := setup-package setup-test setup-integration setup-all
 .PHONY: run serve demo playable build build-quick dev package wheel release install uninstall setup setup-install \
-	$(SETUP) build-tests build-gate lint test test-integration test-all bundle record record-release screenshots \
+	$(SETUP) build-tests lint test test-integration test-all tested bundle record record-release screenshots \
 	site format clean
 
 PROGRAM := .build/release/shardlab
 QUICK_PROGRAM := .build/quick/release/shardlab
-# `run`, `serve` and `demo` use the full program if it has been built, and the quick one otherwise.
+# `run`, `serve`, `demo` and `test` use the full build if it exists, and the quick one otherwise.
+AVAILABLE_BUILD = $$([ -x $(PROGRAM) ] && echo release || echo quick)
 PLAYED = $$([ -x $(PROGRAM) ] && echo $(PROGRAM) || echo $(QUICK_PROGRAM))
 RESUME := If you interrupt it, make resumes it.
 FULL_ESTIMATE := [ -x $(PROGRAM) ] || echo "The full build takes 16 to 40 minutes on two cores. $(RESUME)"
 QUICK_ESTIMATE := The quick build takes 7 to 16 minutes on two cores. $(RESUME)
 UPDATE_TIME := Updating it takes a few seconds, or minutes if the sources have changed.
-export SHARDLAB_COMMIT := $(shell git describe --always --dirty --exclude '*' 2>/dev/null)
 # SwiftPM compiles all manifests again whenever the environment changes, which takes half a minute.
 unexport MAKEFLAGS MFLAGS MAKEOVERRIDES CONTINUE DESTDIR FILTER PREFIX SHLVL SUITE_JOBS SUITES TEST
 
@@ -37,7 +37,7 @@ playable: setup
 	@if [ -x $(PROGRAM) ]; then echo "Using the full build. $(UPDATE_TIME)"; \
 	elif [ -x $(QUICK_PROGRAM) ]; then echo "Using the quick build. $(UPDATE_TIME)"; \
 	else echo "$(QUICK_ESTIMATE)"; fi
-	@.ci/build $$([ -x $(PROGRAM) ] && echo release || echo quick) shardlab
+	@.ci/build $(AVAILABLE_BUILD) shardlab
 
 build-quick: setup
 	@[ -x $(QUICK_PROGRAM) ] || echo "$(QUICK_ESTIMATE)"
@@ -63,7 +63,7 @@ wheel: setup-package build
 	@.ci/package/wheel $(PROGRAM) .
 
 # Write the wheel, the package and the archive of a tagged commit into .build/dist, and test them.
-release: setup-package build
+release: tested setup-package build
 	@rm -rf .build/dist
 	@.ci/package/release $(PROGRAM) .build/dist
 
@@ -93,12 +93,8 @@ $(SETUP): setup-%: setup
 setup-install: $(if $(SUDO_USER),,setup)
 	@.ci/setup install
 
-# Compile all Swift test targets in the full build. `test` and `test-integration` each compile only their own.
-build-tests: build
-	@SHARDLAB_TESTS=$${SHARDLAB_TESTS:-all} .ci/build release ShardLabPackageTests
-
-# The full program and the gate's Swift tests. The tests come first, to compile in parallel with the last modules.
-build-gate: setup
+# The full program and all Swift tests. The tests come first, to compile in parallel with the last modules.
+build-tests: setup
 	@$(FULL_ESTIMATE)
 	@.ci/build release ShardLabPackageTests
 	@.ci/build release shardlab
@@ -112,18 +108,20 @@ lint:
 	@.ci/setup test
 	@.ci/test lint $(SELECTION)
 
-test: setup-test build-quick
-	@.ci/build quick ShardLabPackageTests
+test: setup-test playable
+	@.ci/build $(AVAILABLE_BUILD) ShardLabPackageTests
 	@.ci/test quick $(SELECTION)
 
-# The suite `release` compares the quick program with the full one.
-COMPARED = $(if $(filter release,$(or $(SUITES),release)),build-quick)
-
-test-integration: setup-integration build-gate $(COMPARED)
+test-integration: setup-integration build-tests
 	@.ci/test integration $(SELECTION)
 
-test-all: setup-all build-tests $(COMPARED)
+# Only the suites `release` and `quick-...` need the quick build.
+test-all: setup-all build-tests
+	@$(if $(filter release quick-%,$(or $(SUITES),release)),.ci/build quick ShardLabPackageTests && .ci/build quick shardlab)
 	@.ci/test all $(SELECTION)
+
+tested:
+	@.ci/test all --check
 
 # Update the list of embedded files, after adding or removing a lab, an image or an asset.
 bundle:

@@ -6,7 +6,7 @@ import PackageDescription
 let build: String? = Context.environment["SHARDLAB_BUILD"]
 let isQuickBuild: Bool = build == "quick"
 
-/// The test targets of `make test`, which uses the quick build. `make test-integration` has the others.
+/// The test targets of `make test`, and the only ones in the quick build. `make test-integration` runs the others.
 let testedInQuickBuild: Set<String> = [
     "SimKernelTests", "HashingTests", "BSONTests", "QueryLanguageTests", "ShardClusterTests", "ShellSyntaxTests",
     "LabShellTests", "DataFilesTests", "LabFormatTests", "LabEngineTests",
@@ -104,9 +104,6 @@ let staticSwiftLibraries = LinkerSetting.unsafeFlags(
         "-lswiftSynchronization", "-use-ld=lld",
     ],
     .when(configuration: .release))
-
-/// The Makefile sets this, and `shardlab version` prints it.
-let commit = Context.environment["SHARDLAB_COMMIT"] ?? ""
 
 let grdb = Target.Dependency.product(name: "GRDB", package: "GRDB.swift")
 let sqlite = Target.Dependency.product(name: "GRDBSQLite", package: "GRDB.swift")
@@ -267,7 +264,7 @@ let package = Package(
         system.cLibrary("COpenSSL", debian: "libssl-dev"),
         system.cLibrary("CPostgres", debian: "libpq-dev"),
         system.cLibrary("CWideChar"),
-        system.cModule("CBuildInfo", settings: [.define("SHARDLAB_COMMIT", to: "\"\(commit)\"")]),
+        system.cModule("CBuildInfo", settings: build == nil ? [] : [.define("HAS_COMMIT_FILE")]),
         system.cModule("CPeerHeap"),
         system.tests("SystemIOTests", ["SystemIO"]),
 
@@ -302,7 +299,7 @@ extension Target {
 
 // `swift test` builds all test targets, whatever the filter. SHARDLAB_TESTS=BSONTests,HashingTests builds only these.
 if let chosen = Context.environment["SHARDLAB_TESTS"]?.split(separator: ",").map(String.init), !chosen.isEmpty {
-    if chosen != ["all"] { package.targets.removeAll { $0.isTest && !chosen.contains($0.name) } }
-} else if build != nil {
-    package.targets.removeAll { $0.isTest && testedInQuickBuild.contains($0.name) != isQuickBuild }
+    package.targets.removeAll { $0.isTest && !chosen.contains($0.name) }
+} else if isQuickBuild {
+    package.targets.removeAll { $0.isTest && !testedInQuickBuild.contains($0.name) }
 }

@@ -1,21 +1,20 @@
 """The test suites of each level, longest first."""
 
 import os
+import re
 from dataclasses import dataclass, field
 from pathlib import Path
 
 END_TO_END = Path("Tests/EndToEnd")
 FULL_BUILD = ".build/release"
 QUICK_BUILD = ".build/quick/release"
-# `make test` proves these labs.
-QUICK_LABS = ["mongodb/documents", "scale-up/overview", "elastic/transactions"]
 # These folders start first, so that a run does not end with one long suite.
 LONGEST_FOLDERS = ["browser", "release", "lti", "stores", "labs"]
 
 # What a level prints after its summary.
 NOT_RUN = {
     "quick": "Not run: the other Swift targets and labs, browsers, real databases, packages and swarms.\n"
-    "`make test-integration` makes the full build and runs those. `make test-all` also runs the slow tests.",
+    "`make test-integration` runs those, on the full build. `make test-all` also runs the slow tests.",
 }
 
 
@@ -52,8 +51,14 @@ def end_to_end(*options: str) -> list[Suite]:
     return [pytest(name, str(END_TO_END / name), *options) for name in names]
 
 
-def swift_tests(build: str) -> list[str]:
-    return [f"{build}/ShardLabPackageTests.xctest", "--testing-library", "swift-testing"]
+def swift_tests(build: str, *options: str) -> list[str]:
+    return [f"{build}/ShardLabPackageTests.xctest", "--testing-library", "swift-testing", *options]
+
+
+def quick_targets() -> str:
+    """A pattern for the Swift tests of `make test`."""
+    listed = Path("Package.swift").read_text().partition("let testedInQuickBuild")[2].partition("]")[0]
+    return "^(" + "|".join(re.findall(r'"(\w+)"', listed)) + r")\."
 
 
 def lint() -> list[Suite]:
@@ -68,29 +73,32 @@ def lint() -> list[Suite]:
     ]
 
 
-def quick() -> list[Suite]:
-    program = f"{QUICK_BUILD}/shardlab"
+def quick_tests(build: str, prefix: str = "") -> list[Suite]:
     # Collecting the other files needs the packages of the integration tests.
     files = [str(file) for file in sorted(END_TO_END.rglob("test_*.py")) if "mark.quick" in file.read_text()]
     return [
-        Suite("swift", swift_tests(QUICK_BUILD)),
-        Suite("labs", [program, "test", *QUICK_LABS]),
-        pytest("end-to-end", f"--program={program}", "-m", "quick and not slow", *files),
-        Suite("labs-lint", [program, "lint", "labs"]),
-        *lint(),
+        Suite(f"{prefix}swift", swift_tests(build, "--filter", quick_targets())),
+        pytest(f"{prefix}end-to-end", f"--program={build}/shardlab", "-m", "quick and not slow", *files),
+        Suite(f"{prefix}labs-lint", [f"{build}/shardlab", "lint", "labs"]),
     ]
+
+
+def quick() -> list[Suite]:
+    return [*quick_tests(FULL_BUILD if Path(FULL_BUILD, "shardlab").exists() else QUICK_BUILD), *lint()]
 
 
 def integration() -> list[Suite]:
     # A hanging test must be named before CI's own time limit ends the run.
-    return [Suite("swift", swift_tests(FULL_BUILD), max_silence=10 * 60), *end_to_end()]
+    swift = Suite("swift", swift_tests(FULL_BUILD, "--skip", quick_targets()), max_silence=10 * 60)
+    return [swift, *end_to_end("-m", "not slow and not quick")]
 
 
 def everything() -> list[Suite]:
     return [
         Suite("swift", swift_tests(FULL_BUILD), {"SHARDLAB_TEST_ALL": "1"}),
         *end_to_end("--all"),
-        Suite("labs-lint", [f"{FULL_BUILD}/shardlab", "lint", "labs"]),
+        Suite("plain-build", ["swift", "build"]),
+        *quick_tests(QUICK_BUILD, prefix="quick-"),
         *lint(),
     ]
 

@@ -8,7 +8,11 @@ permissions:
   contents: read
 
 jobs:
+  test:
+    uses: ./.github/workflows/weekly.yml
+
   build:
+    needs: test
     runs-on: ubuntu-24.04
     container: swift:6.3.1-bookworm
     timeout-minutes: 60
@@ -19,8 +23,8 @@ jobs:
       # In a container, the checkout belongs to another user.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/setup package
-      # It plays a lab with each file.
-      - run: make release
+      # It plays a lab with each file. The job `test` has run `make test-all`, on other machines.
+      - run: make --assume-old=tested release
         env:
           DEBEMAIL: ${{ vars.DEBEMAIL || format('{0}@users.noreply.github.com', github.repository_owner) }}
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0

@@ -4,6 +4,8 @@ on:
   schedule:
     - cron: "23 3 * * 1"
   workflow_dispatch:
+  # A release waits for these jobs.
+  workflow_call:
 
 permissions:
   contents: read
@@ -19,11 +21,13 @@ jobs:
           - name: browser
             suites: browser
           - name: labs
-            suites: labs labs-lint swarms authoring editors exercise_blocks puzzle_labs
+            suites: labs swarms authoring editors exercise_blocks puzzle_labs
           - name: compatibility
             suites: conformance lab_claims hosts wire
           - name: classes
             suites: release lti stores servers durability package wheel first_use
+          - name: builds
+            suites: plain-build quick-swift quick-end-to-end quick-labs-lint
           - name: code
             suites: swift manual tooling swift-format ruff mypy bundle shellcheck oxlint biome
     runs-on: ubuntu-24.04

@@ -1,4 +1,4 @@
-"""The gate tests every lab once. `make test-all` also tests each strictly, and with many seeds."""
+"""CI tests every lab once. `make test-all` also tests each strictly, and with many seeds."""
 
 import re
 import shutil
@@ -11,6 +11,8 @@ from support.slow import slow_except
 # `shardlab test` only warns of this.
 UNACCEPTED_RISK = re.compile(r'^.*: risk ".*', re.MULTILINE)
 TIMEOUT_FOR_MANY_SEEDS = 25 * 60
+# `make test` has these labs.
+QUICK = ["mongodb/documents", "scale-up/overview", "elastic/transactions"]
 # Each case of these labs takes as long as another lab, so the gate tests only this one.
 INCIDENTS = {
     "on-call/checkout": "retry-storm", "on-call/full-disk": "jumbo-chunks", "on-call/slow-queries": "new-filter",
@@ -37,7 +39,7 @@ def unaccepted_risks(program, lab, *options):
     return UNACCEPTED_RISK.findall(result.stdout + result.stderr)
 
 
-@pytest.mark.parametrize("lab", LAB_IDS)
+@pytest.mark.parametrize("lab", [pytest.param(lab, marks=pytest.mark.quick if lab in QUICK else ()) for lab in LAB_IDS])
 def test_lab(checkout, sample, lab):
     one_case = ["--case", INCIDENTS[lab]] if lab in INCIDENTS else []
     solutions = ["--solutions"] if lab in EXPENSIVE else []

@@ -40,6 +40,16 @@ def test_workflows_pass_actionlint():
     output(require("actionlint"), "-shellcheck", require("shellcheck"), *WORKFLOW.parent.iterdir())
 
 
+def test_the_release_workflow_waits_for_all_tests():
+    jobs = yaml.safe_load(WORKFLOW.read_text())["jobs"]
+    assert "make test-all" in (ROOT / jobs[jobs["build"]["needs"]]["uses"]).read_text()
+
+
+def test_the_program_names_its_commit(program):
+    commit = program.json("version")["commit"].removesuffix("-dirty")
+    assert output("git", "cat-file", "-t", commit, cwd=ROOT) == "commit\n"
+
+
 @pytest.fixture
 def version(program_path):
     return output(program_path, "--version").strip()

@@ -6,11 +6,13 @@ import pytest
 from support.paths import LAB_IDS, QUICK_BUILD
 from support.program import Program
 from support.server import Server
-from support.slow import slow_except
 from support.visitor import Visitor
 
 STEP = ":solution run\n:check\n:next\n"
 WARNING = "This is a quick build"
+
+# Only `make test-all` makes both builds.
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
@@ -34,7 +36,7 @@ def journal(file):
     return [{key: line[key] for key in line.keys() - {"clock"}} for line in lines if "input" in line]
 
 
-@pytest.mark.parametrize("lab", slow_except(LAB_IDS, ["patterns/caching"]))
+@pytest.mark.parametrize("lab", LAB_IDS)
 def test_journals_are_identical(program, quick, lab):
     steps = next(entry["steps"] for entry in program.json("list") if entry["id"] == lab)
     play(program, lab, steps, "full")
@@ -90,7 +92,6 @@ DEEP_INPUTS = [
 ]
 
 
-@pytest.mark.slow
 def test_deep_nesting_does_not_overflow_the_larger_stack_frames(program, quick):
     results = [each.run("shell", "--script", "-", input="\n".join(DEEP_INPUTS) + "\n") for each in (program, quick)]
     assert "Maximum call stack size exceeded" in results[0].stdout

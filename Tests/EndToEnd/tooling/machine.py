@@ -8,7 +8,7 @@ from support.tools import require
 
 # PATH has only these and the stand-ins, so no test can reach the real sudo, apt-get or swift.
 REAL_TOOLS = """bash basename cat cmp cp cut dirname env find flock grep install ln make mkdir mktemp nproc readlink
-    rm sed setsid sh tail touch wc""".split()
+    rm sed sh touch wc""".split()
 
 # The file by which the build finds each package.
 PACKAGES = {

@@ -97,6 +97,19 @@ def test_arguments_of_make_do_not_change_the_environment_of_swift_build(machine)
     assert environments[0] == environments[1]
 
 
+def test_a_new_commit_changes_a_file_and_not_the_environment_of_swift_build(machine):
+    machine.during_build('env >"$MACHINE/environment"')
+    file, environments, times = machine.checkout / ".build/commit", set(), []
+    for commit in ("1234567", "89abcde", "89abcde"):
+        machine.tool("git", f"echo {commit}")
+        machine.make("build")
+        assert file.read_text() == commit
+        environments.add(frozenset((machine.path / "environment").read_text().splitlines()))
+        times.append(file.stat().st_mtime_ns)
+    assert len(environments) == 1
+    assert times[1] == times[2], "Writing the same commit again would link the program again."
+
+
 def test_the_manual_lists_the_packages_of_a_plain_build():
     manual = (ROOT / "Docs/internals/Contributing.md").read_text()
     command = re.search(r"^sudo apt-get install ([^`]+?)\nswift", manual, re.M)
@@ -297,6 +310,21 @@ def test_make_test_shares_the_quick_build_and_its_environment_with_make_serve(ma
     assert environments[0] == environments[1]
     assert "SHARDLAB_BUILD=quick" in environments[1]
     assert not (machine.checkout / FULL).exists()
+
+
+def test_ci_makes_only_the_full_build(machine):
+    machine.script(machine.checkout / ".ci/setup", "")
+    machine.script(machine.checkout / ".ci/test", 'echo "level $1" >>"$MACHINE/calls"')
+    result = machine.run(".ci/run")
+    assert result.returncode == 0, result.stdout
+    assert machine.calls("shardlab")[0] == f"shardlab {FULL} run scale-out/overview"
+    assert machine.calls("level") == ["level quick", "level integration"]
+    assert not (machine.checkout / ".build/quick").exists()
+
+
+def test_release_checks_the_tests_before_it_builds(machine):
+    machine.script(machine.checkout / ".ci/test", 'echo "test $*"; exit 1')
+    assert "test all --check" in machine.refusal("release")
 
 
 def test_sudo_make_install_does_not_take_the_quick_build(machine):

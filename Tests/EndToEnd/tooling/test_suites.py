@@ -108,6 +108,31 @@ def test_continue_runs_only_what_has_not_passed(checkout):
     assert re.findall(r"Running (\w+)", run(checkout, commands, "--continue").stdout) == ["bad"]
 
 
+def test_check_passes_only_if_every_suite_has_passed_on_this_commit(checkout):
+    commands = {"one": "true", "two": "true"}
+
+    def refusal():
+        result = run(checkout, commands, "--check")
+        assert (result.returncode, result.stdout) == (1 if result.stderr else 0, "")
+        return result.stderr
+
+    run(checkout, commands, "one")
+    assert refusal() == "Not passed on this commit: two\nRun: make test-level CONTINUE=1\n"
+    run(checkout, commands, "--continue")
+    assert refusal() == ""
+    (checkout / "new.txt").write_text("a change")
+    assert "one two" in refusal()
+
+
+def test_ci_runs_each_swift_target_once(suites):
+    [chosen], [skipped] = (
+        [suite.command[-2:] for suite in suites[level]() if suite.name == "swift"] for level in ("quick", "integration"))
+    assert (chosen[0], skipped) == ("--filter", ["--skip", chosen[1]])
+    targets = {folder.name for folder in ROOT.glob("Tests/*/*Tests") if re.search(chosen[1], f"{folder.name}.Suite/")}
+    assert len(targets) == chosen[1].count("|") + 1
+    assert "BSONTests" in targets
+
+
 @pytest.fixture
 def sample_tests(checkout):
     """A file of tests under the real conftest.py."""
