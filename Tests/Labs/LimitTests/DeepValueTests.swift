@@ -41,10 +41,7 @@ import Testing
         ("db.t.insertOne({ a })", notStorable), ("same(a, [a])", notStorable), ("a.length", "1"),
         ("JSON.stringify(o)", tooDeep), ("o", "{"), ("print(a)", "["), ("const c = { ...o }; c.o === o.o", "true"),
         ("let f = print, g = print; for (let i = 0; i < 20000; i++) { f = f.call; g = g.call }; f === g", "true"),
-        (
-            "let h = print; for (let i = 0; i < 20000; i++) h = h.call; h(...Array(30000).fill(1))",
-            "Maximum call stack size exceeded."
-        ),
+        ("let h = print; for (let i = 0; i < 20000; i++) h = h.bind(0); h()", "Maximum call stack size exceeded."),
         ("JSON.parse('['.repeat(100000))", "Invalid JSON"),
         ("EJSON.parse('{\"a\":'.repeat(100000))", "Invalid Extended JSON"),
         ("'a'.match(new RegExp('('.repeat(100000) + ')'.repeat(100000)))", "Regular expression is invalid"),

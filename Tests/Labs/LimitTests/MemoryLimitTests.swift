@@ -102,6 +102,8 @@ import Testing
         "JSON.parse(JSON.stringify(list(300)), (k, v) => k ? s + k : v).length",
         "JSON.stringify({ ...list(300) }, (k, v) => k ? s + k : v)", "db.u.insertMany(Array(300).fill({ s }))",
         "let a = []; for (let i = 0; i < 300; i++) a = [s, a]; String(a)",
+        "let f = Array.of; for (let i = 0; i < 300; i++) f = f.call; f(...list(30000)).length",
+        "let f = Array.of; for (let i = 0; i < 300; i++) f = f.bind(0); f(...list(30000)).length",
     ]) func builtInBuffersCountAsMemory(_ source: String) {
         #expect(error(of: source, steps: 5_000_000).hasPrefix("The shell's values take"))
     }

@@ -29,7 +29,7 @@ let functionTable = MemberTable(
             }
         },
         Method("call", [.any("this"), .rest("arguments")], .computes, "Calls it.") { machine, call in
-            try machine.call(call.receiver, Array(call.arguments.dropFirst()), this: call[0], at: call.span)
+            try machine.forward(Array(call.arguments.dropFirst()), to: call.receiver, this: call[0], at: call.span)
         },
         Method("apply", [.any("this"), .any("arguments").optional], .computes, "Calls it with an array of arguments.") {
             machine, call in
@@ -61,10 +61,21 @@ private let boundCall = Method("bound", [.rest("arguments")], .computes, "A func
     let bound = machine.receiverArray(call)
     try machine.checkCount(bound.count + call.count, at: call.span)
     let this: Value = bound.dropFirst().first ?? .undefined
-    return try machine.call(bound.first ?? .undefined, bound.dropFirst(2) + call.arguments, this: this, at: call.span)
+    let arguments: [Value] = bound.dropFirst(2) + call.arguments
+    return try machine.forward(arguments, to: bound.first ?? .undefined, this: this, at: call.span)
 }
 
 extension Machine {
+    /// Calls a function with a copy of another call's arguments, which counts as memory until it returns.
+    fileprivate mutating func forward(_ arguments: [Value], to function: Value, this: Value, at span: SourceSpan)
+        throws(Interruption) -> Value
+    {
+        let before = temporaryBytes
+        defer { temporaryBytes = before }
+        try reserve(values: arguments.count, at: span)
+        return try call(function, arguments, this: this, at: span)
+    }
+
     /// Field names with their values.
     mutating func fields(of value: Value, at span: SourceSpan) throws(Interruption) -> [(String, Value)] {
         var fields: [(String, Value)] = []
