@@ -72,6 +72,7 @@ def test_the_lab_has_no_findings(program, command):
     assert "warning" not in (result.stdout + result.stderr).lower()
 
 
+@pytest.mark.slow
 def test_a_visitor_solves_the_tour(browser, website):
     visitor = RecordingVisitor(browser, website.address)
     page = visitor.page

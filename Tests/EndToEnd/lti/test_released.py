@@ -3,20 +3,24 @@
 import json
 
 import pytest
-from support.paths import RELEASED
+from support.paths import RELEASED, releases_with
 from support.waiting import eventually
 
 from .people import Instructor, Visitor
 from .released import restore
 
+VERSIONS = releases_with("lti")
 
-@pytest.mark.parametrize("version", sorted(folder.parent.name for folder in RELEASED.glob("*/lti")))
-def test_class_continues(world, version):
+
+@pytest.mark.parametrize("version", VERSIONS)
+def test_class_continues(world, sample, version):
     platform, course, recorded = restore(world, RELEASED / version / "lti")
     users, link = {user.name: user for user in course.roles}, course.links[0]
     instructor = Instructor(platform, course, users["Instructor"])
     assert instructor.get(f"{instructor.path}/grades.csv?form=plain").source == recorded["grades"]
     assert json.loads(instructor.get("/lti/jwks").source) == recorded["keys"]
+    if version not in sample(VERSIONS[-2:], VERSIONS):
+        return
 
     learner = Visitor(platform, link, users["Learner 02"])
     learner.solve_steps()

@@ -14,6 +14,9 @@ from .using import PACK, SCRIPTS, output, serving, solve_and_verify_a_lab, use_s
 
 SYSTEM_PACKAGES = ["libc6", "libgcc-s1", "libstdc++6"]
 
+# The wheel's tests also run the program with included libraries.
+pytestmark = pytest.mark.slow
+
 
 def unpack(archive, folder):
     folder.mkdir(parents=True)
@@ -40,7 +43,6 @@ def test_works_with_only_glibc_and_the_cpp_runtime(archive, postgres, tmp_path):
     install_and_use(archive, Chroot(root.path), postgres.new_database())
 
 
-@pytest.mark.slow
 @pytest.mark.timeout(1200)
 def test_works_in_a_minimal_debian(archive, postgres, copy_minimal_debian):
     install_and_use(archive, copy_minimal_debian(), postgres.new_database())

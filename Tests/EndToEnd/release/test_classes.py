@@ -16,12 +16,11 @@ from urllib.parse import urlencode
 
 import pytest
 from support.learners import LAB, write_lab
-from support.paths import LAB_IDS, RELEASED
+from support.paths import LAB_IDS, RELEASED, releases_with
 from support.server import Server
 from support.visitor import Visitor
 
-VERSIONS = sorted((file.parent.name for file in RELEASED.glob("*/links.json")),
-                  key=lambda version: [int(part) for part in version.split(".")])
+VERSIONS = releases_with("links.json")
 # The releases that began with an empty store.
 FRESH = {"0.3.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0", "0.13.0", "0.14.0"}
 POSTGRES_DUMP = "store.pgdump.sql.xz"

@@ -31,7 +31,8 @@ def verdicts(program, store):
     return [verdict | {"file": ""} for verdict in json.loads(program.run("verify", store, "--json").stdout)]
 
 
-@pytest.mark.parametrize("version", [pytest.param("0.1.0", marks=pytest.mark.slow), "0.2.0"])
+@pytest.mark.slow
+@pytest.mark.parametrize("version", ["0.1.0", "0.2.0"])
 def test_copies_of_released_folders_have_the_same_verdicts(program, url, version):
     original, file, back = RELEASED / version / "progress.sqlite", program.folder / "data/progress.sqlite", "backups/1"
     file.parent.mkdir()

@@ -12,3 +12,9 @@ DOCUMENTS = sorted(file for file in ROOT.glob("labs/*/*.md") if not file.name.en
 LAB_IDS = sorted(
     f"{file.parent.name}/{file.stem}" for file in DOCUMENTS
     if file.parent.name != "courses" and file.stem != "enhancements")
+
+
+def releases_with(name: str) -> list[str]:
+    """The versions whose recorded data has this file or folder, oldest first."""
+    versions = [path.parent.name for path in RELEASED.glob(f"*/{name}")]
+    return sorted(versions, key=lambda version: [int(part) for part in version.split(".")])
