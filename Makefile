@@ -115,10 +115,10 @@ test: setup-test playable
 test-integration: setup-integration build-tests
 	@.ci/test integration $(SELECTION)
 
-# Only the suites `release` and `quick-...` need the quick build.
+# Only the suites `release` and `quick-...` need the quick build. With CI set, a missing tool fails its tests.
 test-all: setup-all build-tests
 	@$(if $(filter release quick-%,$(or $(SUITES),release)),.ci/build quick ShardLabPackageTests && .ci/build quick shardlab)
-	@.ci/test all $(SELECTION)
+	@CI=true .ci/test all $(SELECTION)
 
 tested:
 	@.ci/test all --check

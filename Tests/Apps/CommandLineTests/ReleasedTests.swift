@@ -157,14 +157,15 @@ extension CommandLineTests {
 
         @Test(
             "A typed solution of every lab verifies with the same points, step by step",
-            arguments: sampled(legacySamples.keys.sorted() + newest, full: typed))
+            arguments: sampled(typed.filter { newest.contains($0) || legacySamples[$0] != nil }, full: typed))
         func typedSolutions(folder: String) throws {
             let shardlab = try shardlab(folder)
             let archive = file("submissions.tar.xz", of: folder).path
             try TestProcess.output(of: ["python3", "-m", "tarfile", "--extract", archive], in: shardlab.folder)
             let json = try Data(contentsOf: file("points.json", of: folder))
             let recorded = try JSONDecoder().decode([String: [Int]].self, from: json)
-            let labs = sampled(Self.legacySamples[folder], full: nil) ?? recorded.keys.sorted()
+            let samples = Self.newest.contains(folder) ? nil : Self.legacySamples[folder]
+            let labs = sampled(samples, full: nil) ?? recorded.keys.sorted()
             let files = labs.map { $0.replacing("/", with: "-") + ".submission" }
             var points: [String: [Int]] = [:]
             for record in try records(Data(shardlab(["verify", "--json"] + files).output.utf8)) {

@@ -1,4 +1,4 @@
-"""The shortest useful path of each role. These tests run on the quick build."""
+"""The shortest useful path of each role. `make test` runs these tests."""
 
 import csv
 import html

@@ -11,7 +11,7 @@ from support.slow import slow_except
 # `shardlab test` only warns of this.
 UNACCEPTED_RISK = re.compile(r'^.*: risk ".*', re.MULTILINE)
 TIMEOUT_FOR_MANY_SEEDS = 25 * 60
-# `make test` has these labs.
+# `make test` runs these labs.
 QUICK = ["mongodb/documents", "scale-up/overview", "elastic/transactions"]
 # Each case of these labs takes as long as another lab, so the gate tests only this one.
 INCIDENTS = {

@@ -46,8 +46,9 @@ def test_the_release_workflow_waits_for_all_tests():
 
 
 def test_the_program_names_its_commit(program):
-    commit = program.json("version")["commit"].removesuffix("-dirty")
-    assert output("git", "cat-file", "-t", commit, cwd=ROOT) == "commit\n"
+    commit = program.json("version")["commit"]
+    assert commit == (ROOT / ".build/commit").read_text()
+    assert output("git", "cat-file", "-t", commit.removesuffix("-dirty"), cwd=ROOT) == "commit\n"
 
 
 @pytest.fixture

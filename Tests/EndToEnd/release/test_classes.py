@@ -57,11 +57,13 @@ def level(test, version, database):
     """The gate opens and migrates the store of every release, and replays only the work of the newest two."""
     if test in (test_progress_is_the_same, test_links_join_codes_and_grades_are_the_same):
         is_in_gate = True
-    elif test in (test_only_commands_that_write_migrate, test_classes_keep_their_labs_and_admission):
-        # The oldest store needs every migration.
-        is_in_gate = version in (VERSIONS[0], VERSIONS[-1])
-    elif test is test_stored_work_is_submitted_and_verified_with_the_same_points:
-        # This repeats the replays of the released submissions.
+    elif version == VERSIONS[0]:
+        # The oldest store needs every migration, so the gate also writes to it, in both databases.
+        is_in_gate = test in (
+            test_only_commands_that_write_migrate, test_classes_keep_their_labs_and_admission,
+            test_unfinished_attempts_continue)
+    elif test in (test_only_commands_that_write_migrate, test_stored_work_is_submitted_and_verified_with_the_same_points):
+        # These repeat the replays of the released submissions.
         is_in_gate = version == VERSIONS[-1]
     else:
         is_in_gate = version in VERSIONS[-2:] and database == "sqlite"

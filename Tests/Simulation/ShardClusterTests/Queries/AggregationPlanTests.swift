@@ -123,7 +123,7 @@ import Testing
         #expect(plan([["$group": ["_id": "$a"]]], hint: ["$natural": 1]) == "COLLSCAN 0 50")
         #expect(plan([["$group": ["_id": "$a"]]], hint: "ab") == "\(covered) 4 0")
         #expect(results([sort, first]).map { $0["x"]?.int64 } == [3, 0, 1, 2])
-        let lastValues = results([sort, last]).compactMap { $0["x"]?.int64 }
+        let lastValues = results([sort, last]).map { $0["x"]?.int64 ?? -1 }
         #expect(lastValues.sorted() == [45, 46, 47, 49])
         let groups = results([["$group": ["_id": "$f.g"]]])
         #expect(groups.map { $0["_id"] } == [2, 1, 0])
