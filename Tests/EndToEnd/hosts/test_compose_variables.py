@@ -162,18 +162,3 @@ def test_a_conversion_keeps_the_projects_name_and_names_the_files_that_it_leaves
     assert copies["dot.env"] == "COMPOSE_PROJECT_NAME=store\n"
     assert "`compose.override.yaml` is left out" in report
     assert "COMPOSE_FILE is left out" in report
-
-
-@pytest.mark.parametrize(("pack_format", "value"), [(1, "pa\\"), (2, "last")])
-def test_a_legacy_pack_keeps_its_values(program, pack_format, value):
-    db = {"image": "mongo", "env_file": ["a.env", "b.env"]}
-    lab = "---\ntitle: A\nshardlab: 0.11.0\nsandbox: { compose: compose.yaml }\n---\n\n## Read {.reading}\n\nSee `$WORD`.\n"
-    with zipfile.ZipFile(program.folder / "shop.labs", "w") as pack:
-        pack.writestr("shardlab-pack.json", json.dumps({"format": pack_format, "name": "shop"}))
-        pack.writestr("labs/shop/a.md", lab)
-        pack.writestr("labs/shop/compose.yaml", json.dumps({"services": {"db": db, "app": APP}}))
-        pack.writestr("labs/shop/a.env", 'WORD="pa\\"ss"\nAPI_KEY=private\n')
-        pack.writestr("labs/shop/b.env", "WORD=last\n")
-    with HostShell(program, "run", "shop/a", "--labs", "shop.labs", "--learner", "Ada") as shell:
-        shell.output("docker compose up -d")
-        assert json.loads(shell.output(SHOW)) == {"HOSTNAME": "shop-db-1", "WORD": value}

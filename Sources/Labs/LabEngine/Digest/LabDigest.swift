@@ -30,7 +30,9 @@ package enum LabDigest {
             }
         }
         for file in lab.hostFiles.isEmpty ? [] : lab.attachedFiles { digest.add("file", file.path, file.hash) }
-        if lab.followsComposeSpecification { digest.add("compose specification") }
+        if lab.legacy.hashesComposeSpecification, lab.sandbox.contains(where: { $0.key == "compose" }) {
+            digest.add("compose specification")
+        }
         for variable in lab.variables { add(variable, to: &digest) }
         if !lab.cases.isEmpty { digest.add(lab.isPuzzle ? "puzzle cases" : "cases", lab.cases.map(\.id)) }
         add(lab.setup, lab.data, to: &digest)

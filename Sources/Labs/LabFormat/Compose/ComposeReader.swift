@@ -26,8 +26,7 @@ struct ComposeReader {
     ///   - folderName: The name of the folder that `path` is relative to.
     ///   - variablesFile: Replaces the `.env` beside the file.
     static func read(
-        _ text: String, path: String, folderName: String, variablesFile: String?, followsSpecification: Bool,
-        file: @escaping FileFinder
+        _ text: String, path: String, folderName: String, variablesFile: String?, file: @escaping FileFinder
     ) throws(DataProblem) -> (ComposeProject, ComposeVariables) {
         guard let root = try YAMLFile.parse(text), let services = root["services"], services.isMapping else {
             throw DataProblem("The file has no `services`", "Put the services below a line `services:`")
@@ -41,12 +40,10 @@ struct ComposeReader {
         let parents = path.split(separator: "/").dropLast()
         let directory = parents.map { $0 + "/" }.joined()
         let variablesFile = variablesFile ?? directory + ComposeVariables.defaultFile
-        var variables = ComposeVariables(followsSpecification: followsSpecification)
-        if followsSpecification, let found = file(variablesFile) {
+        var variables = ComposeVariables()
+        if let found = file(variablesFile) {
             let values = try variables.values(of: VariableEntry.all(in: found.text, path: found.path))
             variables.values.merge(values) { own, _ in own }
-        } else if !followsSpecification, text.contains("$") || text.contains("environment") {
-            variables.addLines(of: file(variablesFile)?.text ?? "")
         }
         let name = try name(of: root, folder: parents.last.map { String($0) } ?? folderName, variables: &variables)
         var reader = ComposeReader(
@@ -75,7 +72,7 @@ struct ComposeReader {
                 $0.isASCII && ($0.isLetter || $0.isNumber || "-_".contains($0))
             }
         }
-        if variables.followsSpecification, let name = variables.value(of: nameVariable), !name.isEmpty {
+        if let name = variables.value(of: nameVariable), !name.isEmpty {
             guard name == normalized(name) else {
                 throw DataProblem("Invalid \(nameVariable)", "Use only lower-case letters, digits, `-` and `_`")
             }
@@ -85,7 +82,7 @@ struct ComposeReader {
         if let own = root["name"] { name = try variables.substituted(own.text ?? name, line: own.offset) }
         name = normalized(name)
         if name.isEmpty { name = "lab" }
-        if variables.followsSpecification { variables.values[nameVariable] = ComposeVariables.Value(text: name) }
+        variables.values[nameVariable] = ComposeVariables.Value(text: name)
         return name
     }
 
@@ -123,7 +120,7 @@ struct ComposeReader {
         container.service = name
         container.dependencies = dependencies.filter { !project.omittedServices.contains($0) }
         for key in keys.entries where !key.value.isNull { try read(key, into: &container) }
-        if variables.followsSpecification, let files = keys["env_file"] { try addVariables(of: files, to: &container) }
+        if let files = keys["env_file"] { try addVariables(of: files, to: &container) }
         guard !project.services.contains(where: { $0.name == container.name }) else {
             throw DataProblem(
                 line: entry.keyOffset, "The container name `\(container.name)` is already in use", "Choose another one")
@@ -159,14 +156,8 @@ struct ComposeReader {
                 project.warnings.append(
                     "Service `\(service)`: Docker Compose changes the value of `\(variable.key)` unless it has quotes.")
             }
-        case "env_file" where variables.followsSpecification: break
-        case "env_file":
-            for item in value.items ?? [value] {
-                let path = try text(item["path"] ?? item) ?? ""
-                let contents = file(directory + path)?.text
-                if contents == nil { omit("the missing file `\(path)`") }
-                container.environment.merge(ComposeVariables.values(inLines: contents ?? "")) { own, _ in own }
-            }
+        // It is read last, because it depends on `environment`.
+        case "env_file": break
         case "deploy": if value["replicas"]?.text ?? "1" != "1" { omit("`deploy.replicas`") }
         case "links":
             for link in try texts(value) where Set(link.split(separator: ":")).count > 1 {

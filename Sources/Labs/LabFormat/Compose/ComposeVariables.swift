@@ -17,8 +17,6 @@ struct ComposeVariables {
     static let defaultFile: String = ".env"
     private static let maxDepth: Int = 8
 
-    /// See `Lab.followsComposeSpecification`.
-    let followsSpecification: Bool
     var values: [String: Value] = ["PWD": Value(text: ".")]
     /// The entries that containers get from an `env_file`, and the paths of those files.
     var passed: Set<VariableEntry> = []
@@ -26,8 +24,6 @@ struct ComposeVariables {
     private var lookups: Lookups = Lookups()
     private var lookupsByEntry: [VariableEntry: Lookups] = [:]
     private var bytes: Int = 0
-
-    init(followsSpecification: Bool) { self.followsSpecification = followsSpecification }
 
     /// The entries that were substituted or that containers use, and those that their values refer to.
     func neededEntries(_ shared: SharedVariables) -> Set<VariableEntry> {
@@ -111,7 +107,7 @@ struct ComposeVariables {
                 result += try variable(&rest, depth: depth, line: line, isUsed: isUsed)
             } else {
                 if next == "$", rest.first == "$" { rest.removeFirst() }
-                if next == "{", followsSpecification { openBraces += 1 }
+                if next == "{" { openBraces += 1 }
                 if next == "}" { openBraces -= 1 }
                 result.append(next)
             }
@@ -120,7 +116,7 @@ struct ComposeVariables {
     }
 
     private func isNamePart(_ character: Character) -> Bool {
-        (character.isLetter || character.isNumber || character == "_") && (character.isASCII || !followsSpecification)
+        (character.isLetter || character.isNumber || character == "_") && character.isASCII
     }
 
     private mutating func variable(_ rest: inout Substring, depth: Int, line: Int, isUsed: Bool) throws(DataProblem)

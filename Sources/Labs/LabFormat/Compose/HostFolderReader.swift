@@ -16,7 +16,6 @@ package final class HostFolderReader {
 
     private let name: String
     private let files: LabFiles
-    private let followsSpecification: Bool
     /// Whether the files are the user's own. Mounted files beyond the limit are then skipped instead of being an error.
     private var isOwnProject: Bool = false
     private let read: (String) -> AttachedFile
@@ -27,10 +26,7 @@ package final class HostFolderReader {
     private var undecodedFiles: Set<String> = []
 
     /// - Parameter name: The folder's name, which is the default name of a Compose project.
-    package init(
-        name: String, files: LabFiles, followsSpecification: Bool = true, read: ((String) -> AttachedFile)? = nil
-    ) {
-        self.followsSpecification = followsSpecification
+    package init(name: String, files: LabFiles, read: ((String) -> AttachedFile)? = nil) {
         self.name = name
         self.files = files
         self.read = read ?? files.attachedFile
@@ -57,8 +53,7 @@ package final class HostFolderReader {
         let text = String(decoding: content.text, as: UTF8.self)
         do {
             let result = try ComposeReader.read(
-                text, path: file.path, folderName: name, variablesFile: variablesFile,
-                followsSpecification: followsSpecification, file: addVariables)
+                text, path: file.path, folderName: name, variablesFile: variablesFile, file: addVariables)
             project = result.0
             variables.append(result.1)
         } catch {
@@ -168,7 +163,7 @@ package final class HostFolderReader {
                 var service = service
                 let kept = needed.union(service.ownVariables)
                 service.environment = service.environment.filter { name, _ in
-                    kept.contains(name) || shared.contains(name) || !followsSpecification && name.hasPrefix("MONGO_")
+                    kept.contains(name) || shared.contains(name)
                 }
                 return service
             }

@@ -2,16 +2,10 @@ import DataFiles
 import ShellSyntax
 
 extension Lab {
-    /// Whether it has Compose files, and reads their variables as Docker Compose does.
-    package var followsComposeSpecification: Bool {
-        legacy.followsComposeSpecification && sandbox.contains { $0.key == "compose" }
-    }
-
     /// Reads the files that the sandbox's `compose` and `files` name.
     mutating func attachHostFiles(from files: LabFiles, findings: Findings, read: @escaping (String) -> AttachedFile) {
         let name = id.split(separator: "/").dropLast().joined()
-        let reader = HostFolderReader(
-            name: name, files: files, followsSpecification: followsComposeSpecification, read: read)
+        let reader = HostFolderReader(name: name, files: files, read: read)
         for parameter in sandbox where parameter.key == "compose" || parameter.key == "files" {
             let paths: [String] =
                 switch parameter.value {

@@ -15,8 +15,8 @@ package struct LegacySettings: Sendable, Hashable {
     /// Whether an answer's sort counts without `order=`, files with results are protected, and `test` fails for
     /// hard-coded answers and for any value of a variable.
     package var hasSafeGrading = true
-    /// False to keep the variables' values of 0.11.0, such as a password that learners have typed.
-    var followsComposeSpecification = true
+    /// False for a lab for 0.11.0 or earlier. It changes only the hash.
+    package var hashesComposeSpecification = true
     var hashedSandbox: [SandboxParameter]?
 }
 
@@ -37,7 +37,7 @@ extension Lab {
             hasStrictRisks: hasSafeDefaults || !rejected.isEmpty
                 || steps.contains { $0.rejectedRisks.contains(.memberDown) },
             gradesAllWrites: isWritten(for: [0, 10, 0]), hasSafeGrading: false,
-            followsComposeSpecification: isWritten(for: [0, 12, 0]),
+            hashesComposeSpecification: isWritten(for: [0, 12, 0]),
             hashedSandbox: hasSafeDefaults ? Self.addingRealisticSwitches(to: sandbox) : sandbox)
         var defaults = usesLoadScript ? [SandboxParameter(default: "1", for: "loadTest")] : []
         if !hasSafeDefaults {
