@@ -33,7 +33,7 @@ package enum LintPaths {
     ) throws(AuthoringError) -> [Diagnostic] {
         let files = try fromLibrary(folder.library())
         let diagnostics = lint(files, in: library)
-        guard folder.isLegacy else { return diagnostics }
+        guard folder.labOrigin.isLegacy else { return diagnostics }
         let parsing =
             files.labs.flatMap(\.diagnostics) + files.enhancementFiles.flatMap(\.diagnostics)
             + files.courses.flatMap(\.diagnostics)

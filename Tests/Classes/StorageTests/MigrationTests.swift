@@ -1,6 +1,7 @@
 import Foundation
 import GRDB
 import LabEngine
+import LabFormat
 import SQLDatabase
 import TestSupport
 import Testing
@@ -56,7 +57,7 @@ final class MigrationTests {
         let store = try DataStore(folder: folder)
         for hash: String in try rows("SELECT hash FROM logic").map({ $0[0] }) {
             let texts = try #require(try store.texts(logic: hash))
-            #expect(texts.isLegacy && texts.edition?.logic == hash, "\(texts.path)")
+            #expect(texts.origin == .before14 && texts.edition?.logic == hash, "\(texts.path)")
         }
         #expect(try rows("SELECT id FROM pack WHERE NOT is_legacy").isEmpty)
     }

@@ -25,8 +25,10 @@ enum Sample {
         """
 
     /// Parses a lab; a diagnostic fails the test.
-    static func lab(_ text: String, isLegacy: Bool = false) throws -> Lab {
-        let parsed = parseLab(bytes: Array(text.utf8), path: "labs/sample/sample.md", isLegacy: isLegacy)
+    static func lab(_ text: String, origin: LabOrigin = .current) throws -> Lab {
+        var files = LabFiles.empty
+        files.origin = origin
+        let parsed = parseLab(bytes: Array(text.utf8), path: "labs/sample/sample.md", files: files)
         let errors = parsed.diagnostics.filter { $0.severity == .error }
         #expect(errors.map(\.rendered) == [])
         return try #require(parsed.lab)

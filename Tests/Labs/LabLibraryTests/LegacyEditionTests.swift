@@ -36,8 +36,8 @@ struct LegacyEditionTests {
 
     private func texts(in folder: LabsFolder) throws -> LogicTexts { try folder.texts(ofLab: "shop/orders") }
 
-    private func pack(_ text: String = text(), isLegacy: Bool) throws -> Pack {
-        let pack = try Pack(name: "shop", files: ["shop/orders.md": Array(text.utf8)], isLegacy: isLegacy)
+    private func pack(_ text: String = text(), origin: LabOrigin) throws -> Pack {
+        let pack = try Pack(name: "shop", files: ["shop/orders.md": Array(text.utf8)], origin: origin)
         return try Pack(bytes: pack.archive(), fileName: "shop.labs")
     }
 
@@ -53,7 +53,7 @@ struct LegacyEditionTests {
     func deletingTheDataOfALabFileEarnsNothing(_ key: String) throws {
         let texts = try texts(in: LabsFolder(name: "labs", files: ["shop/orders.md": Array(Self.text(head: key).utf8)]))
         #expect(try sessionAfterDeleting(in: texts).points == 0)
-        #expect(try texts.edition?.logic == self.texts(in: pack(isLegacy: false).folder).edition?.logic)
+        #expect(try texts.edition?.logic == self.texts(in: pack(origin: .current).folder).edition?.logic)
     }
 
     @Test func onlyTheFilesOfALegacyEditionMayBeInWindows1252() throws {
@@ -61,7 +61,7 @@ struct LegacyEditionTests {
             "shop/orders.md": Array(Self.text(head: "data: [{ file: towns.csv, into: shop.towns }]").utf8),
             "shop/towns.csv": Array("town\r\nK".utf8) + [0xF6] + Array("ln\r\n".utf8),
         ]
-        let old = try texts(in: LabsFolder(name: "labs", files: files, isLegacy: true))
+        let old = try texts(in: LabsFolder(name: "labs", files: files, labOrigin: .before14))
         #expect(old.files.map { $0.content?.text } == [Array("town\nKöln\n".utf8)])
         let new = try texts(in: LabsFolder(name: "labs", files: files))
         #expect(new.files.first?.problem?.message.hasSuffix("not encoded as UTF-8") == true)
@@ -69,8 +69,8 @@ struct LegacyEditionTests {
 
     @Test func anInstalledPackKeepsTheRulesOfItsFormat() throws {
         let installed = InstalledPacks(dataFolder: try temporaryFolder())
-        for (isLegacy, points) in [(true, 5), (false, 0)] {
-            #expect(try !installed.install(pack(isLegacy: isLegacy)).isUnchanged)
+        for (origin, points) in [(LabOrigin.before14, 5), (.current, 0)] {
+            #expect(try !installed.install(pack(origin: origin)).isUnchanged)
             #expect(try sessionAfterDeleting(in: texts(in: installed.folders()[0])).points == points)
         }
         #expect(try sessionAfterDeleting(in: texts(in: installed.replacedFolders()[0])).points == 5)
@@ -79,19 +79,21 @@ struct LegacyEditionTests {
     @Test("A lab for 0.13.0 keeps its edition, unless it gets another load script", arguments: [false, true])
     func sameEdition(usesScript: Bool) throws {
         let text = Self.text(head: "shardlab: 0.13.0", setup: usesScript ? #"files.read("shard_test.py")"# : "")
-        let logics = try [true, false].map { try texts(in: pack(text, isLegacy: $0).folder).edition?.logic }
+        let logics = try [LabOrigin.before14, .current].map {
+            try texts(in: pack(text, origin: $0).folder).edition?.logic
+        }
         #expect((logics[0] != logics[1]) == usesScript)
     }
 
     @Test func aSubmissionCannotClaimToBeLegacy() throws {
-        let texts = try texts(in: pack(isLegacy: true).folder)
-        #expect(try JSONLine.decode(LogicTexts.self, from: JSONLine.encode(texts)).isLegacy)
+        let texts = try texts(in: pack(origin: .before14).folder)
+        #expect(try JSONLine.decode(LogicTexts.self, from: JSONLine.encode(texts)).origin == .before14)
         var rows = try Submission.text(of: sessionAfterDeleting(in: texts), edition: texts).split(separator: "\n")
         var seal = try JSONLine.decode(Submission.Seal.self, from: String(rows.removeLast()))
-        let body = rows.map { $0 + "\n" }.joined().replacing(
-            #""enhancements":"#, with: #""legacy":true,"enhancements":"#)
+        let body = rows.map { $0 + "\n" }.joined().replacing(#/"origin":\d+/#, with: #""legacy":true"#)
+        try #require(body.contains(#""legacy":true"#))
         seal.digest = SHA256Text.of(body)
         let edited = try Submission(bytes: Array((body + JSONLine.encode(seal) + "\n").utf8))
-        #expect(edited.edition?.isLegacy == false)
+        #expect(edited.edition?.origin == .current)
     }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import LabFormat
 import SimKernel
 import SystemIO
 import Testing
@@ -32,9 +33,16 @@ import Testing
         #expect(bytes[10..<14] == [0, 0, 0x21, 0])
     }
 
-    @Test func aPlainZipFileIsLegacyOnlyIfItsStoreSaysSo() throws {
-        #expect(try !read([Self.lab]).folder.isLegacy)
-        #expect(try Pack(bytes: ZipFile.bytes([Self.lab]), fileName: "x.zip", isLegacy: true).folder.isLegacy)
+    @Test func aPlainZipFileIsOldOnlyIfItsStoreSaysSo() throws {
+        #expect(try read([Self.lab]).folder.labOrigin == .current)
+        let stored = try Pack(bytes: ZipFile.bytes([Self.lab]), fileName: "x.zip", origin: .before14)
+        #expect(stored.folder.labOrigin == .before14)
+    }
+
+    @Test(arguments: [(1, LabOrigin.before14), (2, LabOrigin.release14)])
+    func theFormatDecidesIfAPackStatesNoOrigin(format: Int, origin: LabOrigin) throws {
+        let pack = try read([Self.lab, manifest(#"{"format": \#(format), "name": "ops"}"#)])
+        #expect(pack.folder.labOrigin == origin)
     }
 
     @Test func plainZipFilesWorkAsEachSystemWritesThem() throws {

@@ -112,17 +112,17 @@ package final class CourseRules: Sendable {
         let logics = [header.logic, played?.logic]
         let isKnown =
             isOwnFile || known.editions(header).contains { logics.contains($0.logic) }
-            || texts.map { isLegacyReading(ofKnown: $0, header) } ?? false
+            || texts.map { isEarlierReading(ofKnown: $0, header) } ?? false
         let edition = Edition(lab: played?.lab, isKnown: isKnown, logic: played?.logic)
         editions.withLock { $0[header.logic] = edition }
         return edition
     }
 
-    /// Whether only its legacy settings distinguish an edition from a file of the library.
-    private func isLegacyReading(ofKnown texts: LogicTexts, _ header: JournalHeader) -> Bool {
-        guard texts.isLegacy else { return false }
+    /// Whether only its origin distinguishes an edition from a file of the library.
+    private func isEarlierReading(ofKnown texts: LogicTexts, _ header: JournalHeader) -> Bool {
+        guard !texts.origin.isCurrent else { return false }
         var today = texts
-        today.isLegacy = false
+        today.origin = .current
         return today.edition.flatMap { known.edition(of: header.lab, logic: $0.logic) } != nil
     }
 

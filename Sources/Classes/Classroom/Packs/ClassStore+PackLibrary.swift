@@ -9,7 +9,7 @@ extension ClassStore {
         let found = try progress.read { db in try Self.packs(where: "id = ?", [id], db).first }
         guard let found else { return nil }
         let bytes = try content(ofPack: id)
-        return try? Pack(bytes: bytes, fileName: found.fileName, isLegacy: found.isLegacy)
+        return try? Pack(bytes: bytes, fileName: found.fileName, origin: found.origin)
     }
 
     /// The search path extended with the packs of one class, or of all classes.
@@ -31,7 +31,7 @@ extension ClassStore {
                 }
                 folders.append(
                     LabsFolder(
-                        name: pack.name, files: files, origin: pack.folder.origin, isLegacy: pack.folder.isLegacy))
+                        name: pack.name, files: files, origin: pack.folder.origin, labOrigin: pack.folder.labOrigin))
             }
         }
         if all.isEmpty { return server }

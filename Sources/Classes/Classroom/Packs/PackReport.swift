@@ -1,3 +1,5 @@
+import LabFormat
+
 /// The progress of a pack's check.
 package struct PackProgress: Sendable, Hashable, Codable {
     /// The number of labs that have been checked.
@@ -38,6 +40,8 @@ package struct PackReport: Sendable, Hashable, Codable {
     package var logics: [String: String] = [:]
     /// How many tests were run.
     package var tests = 0
+    /// The release that checked it; nil in the reports of 0.14.0 and earlier.
+    private(set) var origin: LabOrigin? = .current
     /// Errors first.
     package private(set) var findings: [Finding] = []
     /// The number of findings beyond the limit.

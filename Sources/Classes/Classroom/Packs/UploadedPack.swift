@@ -1,4 +1,5 @@
 import LabEngine
+package import LabFormat
 import SQLDatabase
 package import Storage
 
@@ -31,8 +32,8 @@ package struct UploadedPack: Sendable, Hashable {
     package let progress: PackProgress?
     /// Nil until its check ends.
     package let report: PackReport?
-    /// Whether it was uploaded before 0.14.0.
-    package let isLegacy: Bool
+    /// The release to which it was uploaded.
+    package let origin: LabOrigin
     let digest: String
     /// The classes that its uploader was an instructor of.
     let uploaderClasses: Set<ClassID>
@@ -46,12 +47,13 @@ package struct UploadedPack: Sendable, Hashable {
         state = State(rawValue: try row.decode(forColumn: "state")) ?? .rejected
         uploaded = try row.decode(forColumn: "uploaded")
         digest = try row.decode(forColumn: "digest")
-        isLegacy = try row.decode(forColumn: "is_legacy")
         let classes: String = try row.decode(forColumn: "uploader_classes")
         uploaderClasses = Set(classes.split(separator: " ").compactMap { ClassID($0) })
         let texts: [String?] = [try row.decode(forColumn: "progress"), try row.decode(forColumn: "report")]
         progress = texts[0].flatMap { try? JSONLine.decode(PackProgress.self, from: $0) }
         report = texts[1].flatMap { try? JSONLine.decode(PackReport.self, from: $0) }
+        let isLegacy: Bool = try row.decode(forColumn: "is_legacy")
+        origin = isLegacy ? .before14 : (report ?? PackReport()).origin ?? .release14
     }
 }
 

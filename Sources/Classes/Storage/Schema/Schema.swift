@@ -55,7 +55,7 @@ extension Schema {
     /// See `JournalHeader.labCase`.
     static let cases = "ALTER TABLE attempt ADD COLUMN lab_case TEXT;"
 
-    /// Marks what earlier releases stored; see `LogicTexts.isLegacy`. `texts` is a JSON object.
+    /// Marks what earlier releases stored; see `LogicTexts.origin`. `texts` is a JSON object.
     static let legacyEditions = """
         UPDATE logic SET texts = '{"legacy":true,' || substr(texts, 2);
         ALTER TABLE pack ADD COLUMN is_legacy BOOLEAN NOT NULL DEFAULT FALSE;

@@ -3,17 +3,14 @@ package import LabFormat
 /// Finding a lab and playing it both parse it, and the labs of a topic share their enhancements, so results are cached.
 extension LogicTexts {
     package var parsedLab: ParsedLab {
-        guard files.isEmpty else {
-            return parseLab(text: lab, path: path, attached: files, tests: tests, isLegacy: isLegacy)
-        }
-        return Self.parsedLab(text: lab, path: path, tests: tests, isLegacy: isLegacy)
+        files.isEmpty
+            ? parsedWithoutFiles : parseLab(text: lab, path: path, attached: files, tests: tests, origin: origin)
     }
 
-    /// Parses a lab as if its data files and scripts were missing.
-    package static func parsedLab(text: String, path: String, tests: String? = nil, isLegacy: Bool = false) -> ParsedLab
-    {
-        labCache.result(for: text, path: path, tests: tests, isLegacy: isLegacy) {
-            parseLab(text: text, path: path, attached: [], tests: tests, isLegacy: isLegacy)
+    /// The lab as if its data files and scripts were missing.
+    package var parsedWithoutFiles: ParsedLab {
+        labCache.result(for: lab, path: path, tests: tests, origin: origin) {
+            parseLab(text: lab, path: path, attached: [], tests: tests, origin: origin)
         }
     }
 }
@@ -34,7 +31,7 @@ private struct ParseCache<Result: Sendable> {
         let path: [UInt8]
         let text: [UInt8]
         let tests: [UInt8]?
-        let isLegacy: Bool
+        let origin: LabOrigin
 
         func hash(into hasher: inout Hasher) {
             path.withUnsafeBytes { hasher.combine(bytes: $0) }
@@ -47,11 +44,11 @@ private struct ParseCache<Result: Sendable> {
 
     private let results = BoundedCache<Key, Result>(capacity: 2 << 20)
 
-    func result(for text: String, path: String, tests: String? = nil, isLegacy: Bool = false, parse: () -> Result)
+    func result(for text: String, path: String, tests: String? = nil, origin: LabOrigin = .current, parse: () -> Result)
         -> Result
     {
         let key = Key(
-            path: Array(path.utf8), text: Array(text.utf8), tests: tests.map { Array($0.utf8) }, isLegacy: isLegacy)
+            path: Array(path.utf8), text: Array(text.utf8), tests: tests.map { Array($0.utf8) }, origin: origin)
         if let known = results.value(for: key) { return known }
         let result: Result = parse()
         results.insert(result, for: key, cost: Self.entryCost + key.text.count + (key.tests?.count ?? 0))

@@ -13,11 +13,13 @@ package struct LogicTexts: Sendable, Hashable, Codable {
     }
     /// The lab's test file. It is stored, because its wrong answers are no signs of copying, but it is not submitted.
     package var tests: String?
-    /// Whether the lab gets `LegacySettings`. That depends on where it comes from, so a submission cannot claim it.
-    package var isLegacy: Bool {
-        get { legacy == true }
-        set { legacy = newValue ? true : nil }
+    package var origin: LabOrigin {
+        get { statedOrigin ?? (legacy == true ? .before14 : .release14) }
+        set { statedOrigin = newValue }
     }
+    /// Nil in what 0.14.0 and earlier releases stored.
+    private var statedOrigin: LabOrigin?
+    /// A migration has set it in what was stored before 0.14.0.
     private var legacy: Bool?
     /// Nil rather than empty, so that labs without files are encoded as in earlier releases.
     private var attached: [AttachedFile]?
@@ -25,6 +27,7 @@ package struct LogicTexts: Sendable, Hashable, Codable {
     private enum CodingKeys: String, CodingKey {
         case path, lab, enhancements, tests, legacy
         case attached = "files"
+        case statedOrigin = "origin"
     }
 
     package struct NamedText: Sendable, Hashable, Codable {
@@ -39,14 +42,14 @@ package struct LogicTexts: Sendable, Hashable, Codable {
 
     package init(
         path: String, lab: String, enhancements: [NamedText], files: [AttachedFile] = [], tests: String? = nil,
-        isLegacy: Bool = false
+        origin: LabOrigin = .current
     ) {
         self.path = path
         self.lab = lab
         self.enhancements = enhancements
         self.files = files
         self.tests = tests
-        self.isLegacy = isLegacy
+        self.origin = origin
     }
 
     /// A copy with paths such as `labs/topic/name.md`, which reveal nothing about the learner's machine.

@@ -1,3 +1,5 @@
+import LabFormat
+
 extension Submission {
     package init(text: String) throws(SubmissionError) {
         try self.init(bytes: Array(text.utf8))
@@ -21,7 +23,7 @@ extension Submission {
             lines.append(line)
         }
         (header, name, edition) = (head.header, head.name, head.edition)
-        edition?.isLegacy = false
+        edition?.origin = .current
         (otherAttempts, otherHelp) = (head.otherAttempts ?? [], head.otherHelp ?? [])
         self.lines = lines
         self.seal = seal

@@ -18,8 +18,8 @@ package struct LabFiles: Sendable {
     private let folder: String?
     /// The files in memory.
     private let paths: [String]
-    /// Whether these are the files of a legacy edition, which need not be in UTF-8.
-    package var convertsLegacyText: Bool = false
+    /// It also applies to the Markdown file itself.
+    package var origin: LabOrigin = .current
 
     /// Used for a text that is not in a folder. Every lookup fails.
     package static let empty = LabFiles { _ in nil }
@@ -46,7 +46,7 @@ package struct LabFiles: Sendable {
 
     package func read(_ path: String, maxBytes: Int) -> Result<[UInt8], Problem> {
         guard let path = Self.normalized(path) else { return .failure(.outsideFolder) }
-        return load(path, maxBytes).map { convertsLegacyText ? TextDecoding.convertingLegacy($0) : $0 }
+        return load(path, maxBytes).map { origin.isLegacy ? TextDecoding.convertingLegacy($0) : $0 }
     }
 
     /// Where a file is or would be on disk; nil for files in memory, and for a path that leaves the folder.

@@ -24,13 +24,11 @@ package struct Library: Sendable {
         package let kind: Kind
         /// Images, data files and scripts in its folder.
         package let files: LabFiles
-        let isLegacy: Bool
 
-        package init(path: String, bytes: [UInt8], files: LabFiles = .empty, isLegacy: Bool = false) {
+        package init(path: String, bytes: [UInt8], files: LabFiles = .empty) {
             self.path = path
             self.bytes = bytes
             self.files = files
-            self.isLegacy = isLegacy
             let parts = path.split(separator: "/")
             if parts.last == "enhancements.md" {
                 kind = .enhancements
@@ -49,7 +47,7 @@ package struct Library: Sendable {
             TestFile.lab(of: $0.path, bytes: $0.bytes).map { !ids.contains(LabPath.id(of: $0)) } ?? true
         }.sorted { $0.path < $1.path }
         func of(_ kind: File.Kind) -> [File] { files.filter { $0.kind == kind } }
-        labs = of(.lab).map { parseLab(bytes: $0.bytes, path: $0.path, files: $0.files, isLegacy: $0.isLegacy) }
+        labs = of(.lab).map { parseLab(bytes: $0.bytes, path: $0.path, files: $0.files) }
         enhancementFiles = of(.enhancements).map { parseEnhancements(bytes: $0.bytes, path: $0.path, files: $0.files) }
         courses = of(.course).map { parseCourse(bytes: $0.bytes, path: $0.path, files: $0.files) }
         self.unreadable = unreadable.sorted()

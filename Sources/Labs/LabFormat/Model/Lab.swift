@@ -22,6 +22,7 @@ package struct Lab: Sendable, Hashable {
     /// The parts of the version in the front matter's `shardlab`: the release that the lab needs.
     package internal(set) var release: [Int]?
     package internal(set) var releasePosition: SourcePosition?
+    package internal(set) var origin: LabOrigin = .current
     /// Only a legacy edition changes them.
     package internal(set) var legacy = LegacySettings()
     package internal(set) var testFile: TestFile?

@@ -9,7 +9,7 @@ struct LabReader {
     /// The `shell given` blocks of the introduction, which belong to the first step.
     private var given: [ShellBlock] = []
 
-    static func read(_ document: Document, id: String, isLegacy: Bool) -> Lab {
+    static func read(_ document: Document, id: String) -> Lab {
         var reader = LabReader(id: id, document: document)
         let frontMatter = reader.readFrontMatter()
         reader.readIntro()
@@ -21,7 +21,7 @@ struct LabReader {
         if let frontMatter {
             let rejected = frontMatter.rejectedRisks(accepted: [])
             reader.lab.rejectedRisks = RiskKind.allCases.filter((rejected + RiskKind.harms).contains)
-            if isLegacy {
+            if reader.lab.origin.isLegacy {
                 reader.lab.applyLegacySettings(frontMatter: frontMatter, rejected: rejected)
             } else {
                 reader.removeObsoleteSettings(of: frontMatter)
@@ -47,6 +47,7 @@ struct LabReader {
     private init(id: String, document: Document) {
         self.document = document
         lab = Lab(id: id, path: document.source.path)
+        lab.origin = document.source.origin
     }
 
     @discardableResult

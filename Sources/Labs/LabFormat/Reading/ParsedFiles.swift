@@ -27,36 +27,35 @@ package struct ParsedCourse: Sendable {
 }
 
 /// Reads a lab; the id is `topic/name` by its path. Linear in the text's size.
-///
-/// - Parameter isLegacy: Whether it gets `LegacySettings`. Only the origin of the text decides that.
-package func parseLab(bytes: [UInt8], path: String, files: LabFiles = .empty, isLegacy: Bool = false) -> ParsedLab {
+package func parseLab(bytes: [UInt8], path: String, files: LabFiles = .empty) -> ParsedLab {
     parseLab(
-        bytes: bytes, path: path, files: files, tests: TestFile.bytes(besideLab: path, in: files), isLegacy: isLegacy,
+        bytes: bytes, path: path, files: files, tests: TestFile.bytes(besideLab: path, in: files),
         attaching: files.attachedFile)
 }
 
 /// Reads a lab whose data files and scripts were read earlier.
 package func parseLab(
-    text: String, path: String, attached: [AttachedFile], tests: String? = nil, isLegacy: Bool = false
+    text: String, path: String, attached: [AttachedFile], tests: String? = nil, origin: LabOrigin = .current
 ) -> ParsedLab {
-    let files = LabFiles(paths: attached.map(\.path).sorted()) { _ in nil }
+    var files = LabFiles(paths: attached.map(\.path).sorted()) { _ in nil }
+    files.origin = origin
     let tests = tests.map { Array($0.utf8) }
-    return parseLab(bytes: Array(text.utf8), path: path, files: files, tests: tests, isLegacy: isLegacy) { path in
+    return parseLab(bytes: Array(text.utf8), path: path, files: files, tests: tests) { path in
         attached.first { $0.path == path } ?? AttachedFile(path: path)
     }
 }
 
 private func parseLab(
-    bytes: [UInt8], path: String, files: LabFiles, tests: [UInt8]?, isLegacy: Bool,
+    bytes: [UInt8], path: String, files: LabFiles, tests: [UInt8]?,
     attaching read: @escaping (String) -> AttachedFile
 ) -> ParsedLab {
-    switch LabSource.read(bytes, path: path) {
+    switch LabSource.read(bytes, path: path, origin: files.origin) {
     case .failure(let diagnostic): return ParsedLab(lab: nil, diagnostics: [diagnostic], source: nil)
     case .success(let source):
         let findings = Findings(source: source)
         var both: Findings?
         let lab = Document(source, findings: findings).map { document -> Lab in
-            var lab = LabReader.read(document, id: LabPath.id(of: path), isLegacy: isLegacy)
+            var lab = LabReader.read(document, id: LabPath.id(of: path))
             FileAttacher.attach(to: &lab, findings: findings, read: read)
             lab.attachHostFiles(from: files, findings: findings, read: read)
             switch tests.map({ LabSource.read($0, path: TestFile.path(ofLab: path)) }) {
@@ -83,7 +82,7 @@ package func parseOutline(bytes: [UInt8], path: String) -> Lab? {
 
 /// Reads a topic's enhancements.
 package func parseEnhancements(bytes: [UInt8], path: String, files: LabFiles = .empty) -> ParsedEnhancements {
-    switch LabSource.read(bytes, path: path) {
+    switch LabSource.read(bytes, path: path, origin: files.origin) {
     case .failure(let diagnostic): return ParsedEnhancements(file: nil, diagnostics: [diagnostic], source: nil)
     case .success(let source):
         let findings = Findings(source: source)
@@ -94,7 +93,7 @@ package func parseEnhancements(bytes: [UInt8], path: String, files: LabFiles = .
 
 /// Reads a course.
 package func parseCourse(bytes: [UInt8], path: String, files: LabFiles = .empty) -> ParsedCourse {
-    switch LabSource.read(bytes, path: path) {
+    switch LabSource.read(bytes, path: path, origin: files.origin) {
     case .failure(let diagnostic): return ParsedCourse(course: nil, diagnostics: [diagnostic], source: nil)
     case .success(let source):
         let findings = Findings(source: source)

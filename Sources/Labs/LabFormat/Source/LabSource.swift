@@ -9,6 +9,7 @@ package struct LabSource: Sendable {
     let lineStarts: [Int]
     /// Set if the lab's test file has been appended.
     var testFile: TestFile?
+    var origin: LabOrigin = .current
 
     init(path: String, bytes: [UInt8]) {
         self.path = path

@@ -8,7 +8,9 @@ extension LabSource {
 
     /// Normalises a file's bytes: removes a byte order mark, converts line ends to `\n`, and rejects a file that is too
     /// large, holds a NUL or is not UTF-8.
-    package static func read(_ raw: [UInt8], path: String) -> Result<LabSource, Diagnostic> {
+    package static func read(_ raw: [UInt8], path: String, origin: LabOrigin = .current) -> Result<
+        LabSource, Diagnostic
+    > {
         guard raw.count <= maximumBytes else { return .failure(tooLarge(path, bytes: raw.count)) }
         if isUTF16(raw) {
             return .failure(
@@ -22,7 +24,9 @@ extension LabSource {
             let remedy = isNul ? "Remove it" : "Save the file as UTF-8"
             return .failure(.at(place.line, place.column, path, what, remedy, .fileEncoding))
         }
-        return .success(LabSource(path: path, bytes: bytes))
+        var source = LabSource(path: path, bytes: bytes)
+        source.origin = origin
+        return .success(source)
     }
 
     /// Whether the file begins with a UTF-16 byte order mark, or with two ASCII characters in UTF-16.

@@ -51,11 +51,10 @@ extension LabsFolder {
         let tests = TestFile.bytes(besideLab: file, in: files(besideFile: file)).map {
             String(decoding: $0, as: UTF8.self)
         }
-        var parsed: Lab? = LogicTexts.parsedLab(text: lab, path: path(file), tests: tests, isLegacy: isLegacy).lab
+        var texts = LogicTexts(path: path(file), lab: lab, enhancements: [], tests: tests, origin: labOrigin)
+        var parsed: Lab? = texts.parsedWithoutFiles.lab
         if parsed?.attachedFiles.isEmpty == false {
-            parsed =
-                parseLab(bytes: Array(lab.utf8), path: path(file), files: files(besideFile: file), isLegacy: isLegacy)
-                .lab
+            parsed = parseLab(text: lab, path: path(file), files: files(besideFile: file)).lab
         }
         var choice = EnhancementChoice(Set(parsed?.steps.compactMap(\.enhancement?.name) ?? []))
         choice.search(before)
@@ -67,9 +66,9 @@ extension LabsFolder {
             let isBeside = LabPath.id(of: linked) == LabPath.id(of: path(own)) && bytes(own) != nil
             choice.add(linked: isBeside ? own : linked, from: isBeside ? [self] : before + after)
         }
-        return LogicTexts(
-            path: path(file), lab: lab, enhancements: choice.files, files: parsed?.attachedFiles ?? [], tests: tests,
-            isLegacy: isLegacy)
+        texts.enhancements = choice.files
+        texts.files = parsed?.attachedFiles ?? []
+        return texts
     }
 
     func text(_ file: String) throws(PlainError) -> String {

@@ -22,7 +22,7 @@ extension LabsFolder {
         guard let kind = FileFacts(path)?.kind else { throw Self.noLabs(in: path) }
         guard kind == .folder else {
             let pack = try Pack(path: path)
-            self = LabsFolder(name: url.path, files: pack.files, isLegacy: pack.folder.isLegacy)
+            self = LabsFolder(name: url.path, files: pack.files, labOrigin: pack.folder.labOrigin)
             return
         }
         let inner = LabsFolder(root: url.appending(path: "labs", directoryHint: .isDirectory))

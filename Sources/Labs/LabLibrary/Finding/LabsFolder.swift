@@ -41,27 +41,27 @@ package struct LabsFolder: Sendable {
     }
 
     package let origin: Origin
-    /// Whether its labs get `LegacySettings`: those of an archive, or of a pack from before 0.14.0.
-    package let isLegacy: Bool
+    /// Only an archive or a pack can come from an earlier release.
+    package let labOrigin: LabOrigin
     private let place: Place
 
-    package init(root: URL, origin: Origin = .own, isLegacy: Bool = false) {
+    package init(root: URL, origin: Origin = .own, labOrigin: LabOrigin = .current) {
         self.origin = origin
-        self.isLegacy = isLegacy
+        self.labOrigin = labOrigin
         place = .disk(root)
     }
 
     private init(bundled folder: String) {
         let paths = BundledFiles.paths.filter { $0.hasPrefix(folder) }.map { String($0.dropFirst(folder.count)) }
         origin = .bundled
-        isLegacy = false
+        labOrigin = .current
         place = .memory(Contents(prefix: folder, paths: paths) { BundledFiles.bytes(folder + $0) })
     }
 
     /// Files by their path in the folder, such as `topic/name.md`. Messages call that file `name/topic/name.md`.
-    package init(name: String, files: [String: [UInt8]], origin: Origin = .own, isLegacy: Bool = false) {
+    package init(name: String, files: [String: [UInt8]], origin: Origin = .own, labOrigin: LabOrigin = .current) {
         self.origin = origin
-        self.isLegacy = isLegacy
+        self.labOrigin = labOrigin
         place = .memory(Contents(prefix: name + "/", paths: files.keys.sorted()) { files[$0] })
     }
 
@@ -155,19 +155,19 @@ package struct LabsFolder: Sendable {
                 LabFiles(paths: contents.paths[String(topic.dropLast())] ?? []) { contents.bytes(topic + $0) }
             case .disk(let root): LabFiles(folder: root.appending(path: topic).path)
             }
-        files.convertsLegacyText = isLegacy
+        files.origin = labOrigin
         return files
     }
 
     /// A Markdown file such as `topic/name.md`; nil if the folder does not list it.
     package func file(_ file: String) -> Library.File? {
         guard hasMarkdown(file), let bytes = bytes(file) else { return nil }
-        return Library.File(path: path(file), bytes: bytes, files: files(besideFile: file), isLegacy: isLegacy)
+        return Library.File(path: path(file), bytes: bytes, files: files(besideFile: file))
     }
 
     /// All files, for lint.
     package func library() throws(PlainError) -> Library {
-        guard let diskPath, !isLegacy else {
+        guard let diskPath, labOrigin.isCurrent else {
             let paths: [String] = topics.flatMap { topic in names(in: topic).map { "\(topic)/\($0).md" } }
             return Library(paths.compactMap(file), isFolder: true)
         }

@@ -1,4 +1,5 @@
 import LabEngine
+import LabFormat
 import Synchronization
 import SystemIO
 
@@ -6,16 +7,13 @@ import SystemIO
 ///
 /// The archives before 0.7.0 have only the labs whose edition changed in the following release.
 package final class ReleasedLabs: Sendable {
-    /// The behaviour number of 0.13.0, the last release with legacy labs.
-    private static let lastLegacyBehaviour = 22
-
     package let version: String
-    private let isLegacy: Bool
+    private let origin: LabOrigin
     private let unpacked = Mutex<LabsFolder?>(nil)
 
     fileprivate init(_ release: Release) {
         version = release.version
-        isLegacy = release.behaviour <= Self.lastLegacyBehaviour
+        origin = LabOrigin(rawValue: release.behaviour)
     }
 
     package var labs: LabsFolder {
@@ -25,7 +23,7 @@ package final class ReleasedLabs: Sendable {
             guard let tar = BundledFiles.bytes(name + ".tar.gz").flatMap({ try? Gzip.decompress($0) }) else {
                 preconditionFailure("The archive of \(version) is missing or damaged.")
             }
-            let folder = LabsFolder(name: name, files: Self.files(inTar: tar), origin: .bundled, isLegacy: isLegacy)
+            let folder = LabsFolder(name: name, files: Self.files(inTar: tar), origin: .bundled, labOrigin: origin)
             unpacked = folder
             return folder
         }

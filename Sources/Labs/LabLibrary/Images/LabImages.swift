@@ -90,9 +90,7 @@ extension LabSearchPath {
     ///
     /// - Parameter known: an earlier result for this lab, which is returned if none of its images has changed.
     package func images(of texts: LogicTexts, known: LabImages? = nil) -> LabImages {
-        let paths: [String] =
-            LogicTexts.parsedLab(text: texts.lab, path: texts.path, tests: texts.tests, isLegacy: texts.isLegacy).lab?
-            .imagePaths ?? []
+        let paths: [String] = texts.parsedWithoutFiles.lab?.imagePaths ?? []
         var sources = [LabImages.Source(path: texts.path, keys: paths.map { LabImages.Key(path: $0) })]
         for text in texts.enhancements {
             let file = text.parsedEnhancements.file

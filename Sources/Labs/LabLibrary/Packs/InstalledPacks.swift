@@ -60,7 +60,7 @@ package struct InstalledPacks: Sendable {
         where FileFacts("\(root)/\(file)", isLink: true)?.kind == .file {
             files[file] = FileManager.default.contents(atPath: "\(root)/\(file)").map(Array.init)
         }
-        return try? Pack(name: name, files: files, requires: manifest.requires, isLegacy: manifest.isLegacy)
+        return try? Pack(name: name, files: files, requires: manifest.requires, origin: manifest.origin)
     }
 
     /// The earlier editions of all packs, the latest of each first.
@@ -98,6 +98,6 @@ package struct InstalledPacks: Sendable {
     private static func folder(at path: String, name: String) throws(PackProblem) -> LabsFolder {
         LabsFolder(
             root: URL(filePath: path + "/labs", directoryHint: .isDirectory), origin: .pack(name),
-            isLegacy: try manifest(at: path).isLegacy)
+            labOrigin: try manifest(at: path).origin)
     }
 }

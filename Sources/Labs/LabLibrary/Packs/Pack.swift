@@ -1,5 +1,5 @@
 import Foundation
-import LabFormat
+package import LabFormat
 package import SystemIO
 
 /// Labs with the files that they need, as one zip file: `shardlab-pack.json` and a folder `labs`.
@@ -19,11 +19,11 @@ package struct Pack: Sendable {
     package let folder: LabsFolder
 
     /// - Throws: an error for a name or path that a pack cannot have, or if a limit is exceeded.
-    package init(name: String, files: [String: [UInt8]], requires: [String] = [], isLegacy: Bool = false)
+    package init(name: String, files: [String: [UInt8]], requires: [String] = [], origin: LabOrigin = .current)
         throws(PlainError)
     {
         do throws(PackProblem) {
-            try self.init(PackManifest(name: name, requires: requires, isLegacy: isLegacy), files: files)
+            try self.init(PackManifest(name: name, requires: requires, origin: origin), files: files)
         } catch {
             throw PlainError("Cannot create the pack. \(error.message)")
         }
@@ -31,13 +31,13 @@ package struct Pack: Sendable {
 
     /// Reads a pack, or a plain zip file of a labs folder. Linear in the unpacked size.
     ///
-    /// - Parameter isLegacy: For a plain zip file, whether it was uploaded before 0.14.0. A pack's format decides.
-    package init(bytes: [UInt8], fileName: String, isLegacy: Bool = false) throws(PlainError) {
+    /// - Parameter origin: For a plain zip file, the release to which it was uploaded. A pack states its own.
+    package init(bytes: [UInt8], fileName: String, origin: LabOrigin = .current) throws(PlainError) {
         do throws(PackProblem) {
             let layout = try PackLayout(PackEntries.read(bytes))
             let stem = URL(filePath: fileName).deletingPathExtension().lastPathComponent
             let name = Self.defaultName(for: LabsFolder(name: "", files: layout.files), fallback: stem)
-            let manifest = layout.manifest ?? PackManifest(name: name, requires: [], isLegacy: isLegacy)
+            let manifest = layout.manifest ?? PackManifest(name: name, requires: [], origin: origin)
             try self.init(manifest, files: layout.files)
         } catch {
             throw PlainError("Cannot use \(fileName) as a pack. \(error.message)")
@@ -65,7 +65,7 @@ package struct Pack: Sendable {
         guard files.values.reduce(0, { $0 + $1.count }) <= PackLimits.maxUnpackedBytes else { throw .unpacksTooLarge }
         (name, requires, self.files) = (manifest.name, manifest.requires, files)
         folder = LabsFolder(
-            name: manifest.name, files: files, origin: .pack(manifest.name), isLegacy: manifest.isLegacy)
+            name: manifest.name, files: files, origin: .pack(manifest.name), labOrigin: manifest.origin)
         guard !folder.ids().isEmpty || !folder.courseNames().isEmpty else { throw .noLabs }
     }
 
@@ -90,7 +90,7 @@ package struct Pack: Sendable {
     /// The files of the zip file and of an installed pack, the manifest first.
     var contents: [(path: String, bytes: [UInt8])] {
         let labs: [(path: String, bytes: [UInt8])] = files.map { ("labs/" + $0.key, $0.value) }
-        let manifest = PackManifest(name: name, requires: requires, isLegacy: folder.isLegacy)
+        let manifest = PackManifest(name: name, requires: requires, origin: folder.labOrigin)
         return [(PackManifest.fileName, manifest.bytes)] + labs.sorted { $0.path < $1.path }
     }
 

@@ -1,3 +1,4 @@
+import LabFormat
 package import SystemIO
 import Wording
 
@@ -18,7 +19,7 @@ package struct PackChange: Sendable, Equatable {
         let (before, after) = (old?.folder.documentIDs() ?? [], new.folder.documentIDs())
         isNew = old == nil
         isUnchanged =
-            old?.files == new.files && old?.requires == new.requires && old?.folder.isLegacy == new.folder.isLegacy
+            old?.files == new.files && old?.requires == new.requires && old?.folder.labOrigin == new.folder.labOrigin
         added = after.filter { !before.contains($0) }
         updated = after.filter { before.contains($0) && old?.files[$0 + ".md"] != new.files[$0 + ".md"] }
         removed = before.filter { !after.contains($0) }

@@ -1,5 +1,6 @@
 import Foundation
 import LabEngine
+import LabFormat
 import SystemIO
 
 /// The file that names a pack and states the version of its format.
@@ -11,18 +12,23 @@ struct PackManifest: Equatable {
 
     let name: String
     let requires: [String]
-    let isLegacy: Bool
+    let origin: LabOrigin
 
     /// A later format may have other keys, so only `format` is required.
     private struct Stored: Codable {
         var format: Int
         var name: String?
         var requires: [String]?
+        var origin: LabOrigin?
     }
 
     var bytes: [UInt8] {
-        let format = isLegacy ? Self.legacyFormat : Pack.formatVersion
-        let stored = Stored(format: format, name: name, requires: requires.isEmpty ? nil : requires)
+        var stored = Stored(format: Pack.formatVersion, name: name, requires: requires.isEmpty ? nil : requires)
+        if origin.isLegacy {
+            stored.format = Self.legacyFormat
+        } else if origin != .release14 {
+            stored.origin = origin
+        }
         return Array((try? JSONEncoder.sorted(isIndented: true).encode(stored)) ?? Data()) + [UInt8(ascii: "\n")]
     }
 }
@@ -36,6 +42,7 @@ extension PackManifest {
         guard version.format > 0, let stored = try? JSONDecoder().decode(Stored.self, from: Data(bytes)),
             let name = stored.name
         else { throw .invalidManifest }
-        self.init(name: name, requires: stored.requires ?? [], isLegacy: stored.format == Self.legacyFormat)
+        let origin: LabOrigin = stored.format == Self.legacyFormat ? .before14 : stored.origin ?? .release14
+        self.init(name: name, requires: stored.requires ?? [], origin: origin)
     }
 }

@@ -5,7 +5,7 @@ import LabFormat
 /// A lab with 40 orders, whose first step asks for an index.
 struct ConstraintLab {
     var head = ""
-    var isLegacy = false
+    var origin: LabOrigin = .current
     var setup = ""
     var keys = ""
     var blocks = ""
@@ -71,7 +71,7 @@ struct ConstraintLab {
 
     func session() throws -> Session {
         try Session(
-            Sample.lab(text, isLegacy: isLegacy), identity: SessionIdentity(lab: "sample/sample", learner: "ann"))
+            Sample.lab(text, origin: origin), identity: SessionIdentity(lab: "sample/sample", learner: "ann"))
     }
 
     /// The failures and warnings of the lab's tests for its first step.

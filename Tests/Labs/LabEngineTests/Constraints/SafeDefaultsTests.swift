@@ -25,8 +25,8 @@ struct SafeDefaultsTests {
         #expect(session.currentVerdicts.brokenConstraints.map(\.id) == [id])
         #expect(session.points == 0)
         #expect(try broken(in: ConstraintLab(keys: "accepts: { \(id): Fine. }"), after: command) == [])
-        #expect(try broken(in: ConstraintLab(isLegacy: true), after: command) == [])
-        #expect(try broken(in: ConstraintLab(head: "rejects: [harm]", isLegacy: true), after: command) == [id])
+        #expect(try broken(in: ConstraintLab(origin: .before14), after: command) == [])
+        #expect(try broken(in: ConstraintLab(head: "rejects: [harm]", origin: .before14), after: command) == [id])
     }
 
     @Test func theHarmsShareOneVerdictWhileTheyHold() throws {
@@ -54,10 +54,10 @@ struct SafeDefaultsTests {
         #expect(try edition(reasons[0]) == edition(reasons[1]))
     }
 
-    @Test(arguments: [(false, ["weak-write-concern"]), (true, [])])
-    func twoOfFiveIsNoMajority(isLegacy: Bool, _ expected: [String]) throws {
+    @Test(arguments: [(LabOrigin.current, ["weak-write-concern"]), (LabOrigin.before14, [])])
+    func twoOfFiveIsNoMajority(origin: LabOrigin, _ expected: [String]) throws {
         let lab = ConstraintLab(
-            head: "sandbox: { replicas: 5 }", isLegacy: isLegacy, keys: "rejects: [weak-write-concern]")
+            head: "sandbox: { replicas: 5 }", origin: origin, keys: "rejects: [weak-write-concern]")
         #expect(try broken(in: lab, after: Self.weakWrite.replacing("w: 1", with: "w: 2")) == expected)
         #expect(try broken(in: lab, after: Self.weakWrite.replacing("w: 1", with: "w: 3")) == [])
     }

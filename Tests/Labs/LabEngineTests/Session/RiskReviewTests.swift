@@ -23,7 +23,8 @@ struct RiskReviewTests {
 
     /// A step passes despite harm only in a legacy edition, and its review then lists that harm.
     private func harmfulSession(_ text: String = SampleLab.inserts()) throws -> Session {
-        try Session(Sample.lab(text, isLegacy: true), identity: SessionIdentity(lab: "sample/sample", learner: "ann"))
+        try Session(
+            Sample.lab(text, origin: .before14), identity: SessionIdentity(lab: "sample/sample", learner: "ann"))
     }
 
     private func review(of session: inout Session, after inputs: Input...) throws -> [String] {

@@ -11,7 +11,7 @@ struct PackCheck {
     struct Request: Codable {
         let fileName: String
         let content: Data
-        let isLegacy: Bool
+        let origin: LabOrigin
     }
 
     private typealias Finding = PackReport.Finding
@@ -25,7 +25,7 @@ struct PackCheck {
     /// - Parameter library: The server's labs, which the pack may refer to but not replace.
     static func report(on request: Request, library: LabSearchPath, progress: (PackProgress) -> Void) -> PackReport {
         do {
-            let pack = try Pack(bytes: Array(request.content), fileName: request.fileName, isLegacy: request.isLegacy)
+            let pack = try Pack(bytes: Array(request.content), fileName: request.fileName, origin: request.origin)
             return try PackCheck(pack: pack, server: library, library: library.checking(upload: pack)).report(progress)
         } catch {
             return PackReport([Finding((error as? any UserError)?.message ?? "\(error)")])
@@ -99,7 +99,7 @@ struct PackCheck {
             var step: String = result.step.map { "Step \u{201C}\($0)\u{201D}, " } ?? ""
             if let id = result.labCase { step += "case \(id), " }
             // A legacy edition need not pass today's tests, as long as it starts.
-            let isRequired = !folder.isLegacy || result.kind == .begins
+            let isRequired = !folder.labOrigin.isLegacy || result.kind == .begins
             return finding(
                 "\(step)\(result.kind.name) \u{201C}\(result.subject)\u{201D}: \(text)", at: result.path ?? report.path,
                 line: result.line, source: "test", isError: !result.passed && isRequired)

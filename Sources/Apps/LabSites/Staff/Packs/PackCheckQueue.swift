@@ -33,7 +33,7 @@ struct PackCheckQueue: Sendable {
 
     private func check(_ pack: UploadedPack, under lease: Lease) throws -> PackReport {
         let request = PackCheck.Request(
-            fileName: pack.fileName, content: Data(try classes.content(ofPack: pack.id)), isLegacy: pack.isLegacy)
+            fileName: pack.fileName, content: Data(try classes.content(ofPack: pack.id)), origin: pack.origin)
         switch checker {
         case .worker(let command): return try check(request, of: pack.id, with: WorkerClient(command), under: lease)
         case .inProcess(let library):
