@@ -85,6 +85,16 @@ struct LegacyEditionTests {
         #expect((logics[0] != logics[1]) == usesScript)
     }
 
+    @Test(arguments: [(LabOrigin.release14, 0), (LabOrigin.current, 5)])
+    func aStepWithOnlyCommentsKeepsItsMaximum(origin: LabOrigin, points: Int) throws {
+        let text = Self.text().replacing("## Shrink\n", with: "## Shrink\n```step\n# minutes: 3\n```\n")
+        let packed = try texts(in: pack(text, origin: origin).folder)
+        #expect(packed.edition?.lab.points == points)
+        // 0.14.0 stored no origin.
+        let json = try JSONLine.encode(packed).replacing(#""origin":23,"#, with: "")
+        #expect(try JSONLine.decode(LogicTexts.self, from: json).edition?.lab.points == points)
+    }
+
     @Test func aSubmissionCannotClaimToBeLegacy() throws {
         let texts = try texts(in: pack(origin: .before14).folder)
         #expect(try JSONLine.decode(LogicTexts.self, from: JSONLine.encode(texts)).origin == .before14)

@@ -18,4 +18,8 @@ package struct LabOrigin: RawRepresentable, Sendable, Hashable, Codable {
 
     /// Whether it gets `LegacySettings`, and its files need not be in UTF-8.
     package var isLegacy: Bool { rawValue <= Self.before14.rawValue }
+
+    /// Whether YAML with only comments is skipped like a block with an error, which leaves its step without points.
+    /// That decides the maximum of the edition's attempts.
+    var skipsYAMLWithoutKeys: Bool { rawValue <= Self.release14.rawValue }
 }

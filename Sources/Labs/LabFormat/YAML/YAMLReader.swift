@@ -9,10 +9,10 @@ struct YAMLReader {
     /// Keys whose values are expressions of the shell, which need no quotation marks.
     private let expressions: [String]
 
-    /// Reads a mapping.
+    /// Reads a mapping. A text with only comments is an empty one.
     ///
-    /// Nil if there is none, which has been reported unless the text is empty. `what` describes the mapping in
-    /// messages: "front matter", "a step block".
+    /// Nil after an error, which has been reported. `what` describes the mapping in messages: "front matter", "a step
+    /// block".
     static func mapping(
         _ excerpt: Excerpt, of what: String, expressions: [String] = [], findings: Findings
     ) -> [YAMLEntry]? {
@@ -32,7 +32,9 @@ struct YAMLReader {
     private func root() -> YAMLValue? {
         do {
             let (node, hidden) = try compose()
-            return node.map { value($0, depth: 0, hidden: hidden) }
+            if let node { return value(node, depth: 0, hidden: hidden) }
+            if findings.source.origin.skipsYAMLWithoutKeys { return nil }
+            return YAMLValue(content: .mapping([]), offset: excerpt.offset)
         } catch {
             report(error)
             return nil
