@@ -1,5 +1,6 @@
 import Classroom
 import Foundation
+import LabFormat
 import LabLibrary
 import SQLDatabase
 import Storage
@@ -28,6 +29,15 @@ struct PackStoreTests {
         #expect(throws: StoreError.self) { try add("more") }
         _ = try add("p1", clock: 2)
         #expect(try classes.classPacks(of: labClass.id)?.current.count == ClassStore.maxPacks)
+    }
+
+    @Test("An upload has the origin of the release that checked it")
+    func origin() throws {
+        let id = try add("t")
+        #expect(try classes.packs(in: labClass.id).map(\.origin) == [.current])
+        let report = #"{"courses":[],"findings":[],"labs":["t/lab"],"logics":{},"omitted":0,"tests":1}"#
+        try filled.execute("UPDATE pack SET report = ? WHERE id = ?", [report, id])
+        #expect(try classes.packs(in: labClass.id).map(\.origin) == [.release14])
     }
 
     @Test("Space is freed by deleting versions that no learner has worked on")
