@@ -116,7 +116,8 @@ package struct LabRegrade {
         // Such answers count in other attempts by their places.
         let isShared: Bool = old.sharedAnswers != nil && grade?.sharesAnswers == true
         let editions: [Lab?] = try [old, new].map { try grader.rules.playedLab($0.attempt.header) }
-        if isShared, Set(editions.map { $0?.writtenQuestions.map(\.id) }).count > 1 {
+        let mapping = StepMapping(from: editions[0] ?? edition.lab, to: edition.lab)
+        if isShared, mapping.movesWrittenQuestions || Set(editions.map { $0?.writtenQuestions.map(\.id) }).count > 1 {
             return "Its written answers also count in another attempt, and the new edition moves their questions."
         }
         let untimed: Cutoffs = schedule.cutoffs(of: lab, for: old.person).ending(at: old.cutoff, due: old.dueCutoff)

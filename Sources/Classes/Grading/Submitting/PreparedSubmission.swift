@@ -57,7 +57,8 @@ package struct PreparedSubmission {
         do {
             repeat {
                 text = try Submission.text(
-                    of: best.session, edition: hasSource ? best.texts : nil, name: name(attempts.best),
+                    of: best.session, played: best.texts?.edition?.lab, edition: hasSource ? best.texts : nil,
+                    name: name(attempts.best),
                     otherAttempts: others, otherHelp: attempts.otherHelp)
             } while text.utf8.count > Submission.limitBytes && others.popLast() != nil
         } catch {

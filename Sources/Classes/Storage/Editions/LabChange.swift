@@ -44,10 +44,9 @@ extension LabEdition {
     /// Whether a journal also has the same maximum and the same unchecked points as in the edition that it was made with.
     fileprivate func hasSameGrading(_ played: LabEdition?, _ header: JournalHeader, _ lines: [JournalLine]) -> Bool {
         guard let played, header.isGraded else { return replays(header, lines) }
-        let mapping = StepMapping(from: played.lab, to: lab)
         guard played.lab.points(in: header.mode) == lab.points(in: header.mode),
             played.lab.writtenPoints(in: header.mode) == lab.writtenPoints(in: header.mode),
-            played.lab.writtenQuestions.allSatisfy({ [$0.id, nil].contains(mapping.place(of: $0.id)) }),
+            !StepMapping(from: played.lab, to: lab).movesWrittenQuestions,
             let new = replay(header, lines), new.matchesRecord
         else {
             return false

@@ -7,7 +7,16 @@ package enum LabDigest {
     ///
     /// Corrected titles, texts, hints, explanations and comments leave it as it is. Version 0.1.0 hashed titles as well,
     /// with another result for every lab.
-    package static func logic(_ lab: Lab) -> String { logic(lab, steps: lab.steps.count) }
+    ///
+    /// If there are several written questions, their texts count too, because nothing else shows that they were reordered.
+    package static func logic(_ lab: Lab) -> String {
+        let hash = logic(lab, steps: lab.steps.count)
+        let asks = lab.steps.flatMap(\.writtenBlocks).map(\.ask)
+        guard asks.count > 1, lab.origin.hashesWrittenQuestions else { return hash }
+        var digest = DigestBuilder("written questions")
+        digest.add(hash, asks)
+        return digest.hash
+    }
 
     /// The logic hash of the first `count` steps, which determine the state in which the next step begins.
     package static func logic(_ lab: Lab, steps count: Int, id: String? = nil) -> String {

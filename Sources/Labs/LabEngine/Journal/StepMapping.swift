@@ -3,11 +3,18 @@ package import LabFormat
 /// Where the steps and questions of one edition of a lab are in another.
 ///
 /// Steps are matched by id. A step whose id is gone was renamed, if a step with a new id is in its place.
+/// Written questions are matched by their text, and a reworded one is looked for in the step with the same id.
 package struct StepMapping: Sendable {
+    /// Why two written questions are the same one. The strongest reason comes first.
+    private enum Match: CaseIterable {
+        case textInStep, text, modelAnswer, place
+    }
+
     private let old: Lab
     private let new: Lab
     /// For each step of `old`, its index in `new`.
     private var indices: [Int?]
+    private var writtenPlaces: [QuestionID: QuestionID] = [:]
 
     package init(from old: Lab, to new: Lab) {
         (self.old, self.new) = (old, new)
@@ -21,6 +28,30 @@ package struct StepMapping: Sendable {
             }
             let renamed: Int = indices[index...].prefix { $0 == nil }.count
             indices[index] = added.count > renamed ? alike ?? added.first : added.first
+        }
+        matchWrittenQuestions()
+    }
+
+    private mutating func matchWrittenQuestions() {
+        let questions = old.writtenQuestions
+        var unmatched = new.writtenQuestions
+        for match in Match.allCases {
+            for question in questions where writtenPlaces[question.id] == nil {
+                guard let index = unmatched.firstIndex(where: { matches(question, with: $0, by: match) }) else {
+                    continue
+                }
+                writtenPlaces[question.id] = unmatched.remove(at: index).id
+            }
+        }
+    }
+
+    private func matches(_ before: WrittenQuestion, with after: WrittenQuestion, by match: Match) -> Bool {
+        let hasSameStepID = old.steps[before.id.step - 1].id == new.steps[after.id.step - 1].id
+        return switch match {
+        case .textInStep: before.block.ask == after.block.ask && position(of: before.id.step) == after.id.step
+        case .text: before.block.ask == after.block.ask
+        case .modelAnswer: hasSameStepID && before.block.model == after.block.model
+        case .place: hasSameStepID && before.id.number == after.id.number
         }
     }
 
@@ -41,12 +72,15 @@ package struct StepMapping: Sendable {
         position(of: id.step).map { QuestionID(step: $0, number: id.number) }
     }
 
-    /// The same written question in the new edition. In a step with another id, it must also have the same text.
-    package func writtenQuestion(_ id: QuestionID) -> QuestionID? {
-        guard let moved = place(of: id), case (let from, let to) = (old.steps[id.step - 1], new.steps[moved.step - 1]),
-            let block = to.writtenBlocks[number: id.number]
-        else { return nil }
-        return from.id == to.id || from.writtenBlocks[number: id.number]?.ask == block.ask ? moved : nil
+    /// The same written question in the new edition; nil if it is gone.
+    package func writtenQuestion(_ id: QuestionID) -> QuestionID? { writtenPlaces[id] }
+
+    /// Whether answers that keep their places would belong to other questions in the new edition.
+    package var movesWrittenQuestions: Bool {
+        old.writtenQuestions.map(\.id).contains { id in
+            guard let moved = writtenQuestion(id) ?? place(of: id) else { return false }
+            return moved != id
+        }
     }
 
     /// What an input means in the new edition. `numbers` are those of its step in both editions.

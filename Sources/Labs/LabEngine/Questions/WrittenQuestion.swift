@@ -13,6 +13,8 @@ package struct WrittenQuestion: Sendable, Hashable {
     package let id: QuestionID
     package let block: WrittenBlock
 
+    fileprivate var askDigest: String { String(SHA256Text.of(block.ask).prefix(8)) }
+
     /// Why a text cannot be saved as an answer; nil if it can.
     package static func problem(inAnswer text: String) -> String? {
         if case let count = text.unicodeScalars.count, count > maxCharacters {
@@ -40,11 +42,24 @@ extension Lab {
         }
     }
 
-    /// The question that a page means, even if a regrade has moved it since. `step` is the id of its step.
-    package func writtenQuestion(_ id: QuestionID, inStep step: String?) -> QuestionID? {
-        let index: Int = steps.firstIndex { $0.id == step } ?? id.step &- 1
-        guard steps.indices.contains(index), steps[index].writtenBlocks[number: id.number] != nil else { return nil }
-        return QuestionID(step: index + 1, number: id.number)
+    /// A short hash of each written question's text, by the description of its id. Pages and submissions carry it, so
+    /// that their answers find a question that has moved.
+    package var askDigests: [String: String] {
+        Dictionary(uniqueKeysWithValues: writtenQuestions.map { ($0.id.description, $0.askDigest) })
+    }
+
+    /// The question that a page means, even if a regrade has moved it since.
+    ///
+    /// - Parameters:
+    ///   - step: The id of its step.
+    ///   - digest: Its entry in `askDigests`.
+    package func writtenQuestion(_ id: QuestionID, inStep step: String?, asking digest: String?) -> QuestionID? {
+        let position = steps.firstIndex { $0.id == step }.map { $0 + 1 } ?? id.step
+        let place = QuestionID(step: position, number: id.number)
+        let questions = writtenQuestions
+        let sameText = questions.filter { $0.askDigest == digest }.map(\.id)
+        if sameText.isEmpty || sameText.contains(place) { return questions.first { $0.id == place }?.id }
+        return sameText.first { $0.step == position } ?? sameText.first
     }
 
     /// What each graded written answer is worth. `mode` is the name that a journal records.

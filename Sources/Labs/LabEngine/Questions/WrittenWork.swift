@@ -36,4 +36,23 @@ package struct WrittenWork: Sendable, Hashable, Codable {
             }
         }
     }
+
+    /// Moves each answer to the question of `lab` that has its text.
+    ///
+    /// - Parameter asked: The `askDigests` of the edition in which the answers were written.
+    func following(_ asked: [String: String], in lab: Lab) -> WrittenWork {
+        let present = lab.askDigests
+        var work = self
+        for (index, question) in questions.enumerated() {
+            let before = asked[question.id.description]
+            let after = present[question.id.description]
+            guard before != after else { continue }
+            if let source = questions.first(where: { asked[$0.id.description] == after }) {
+                work.questions[index].versions = source.versions
+            } else if let before, present.values.contains(before) {
+                work.questions[index].versions = []
+            }
+        }
+        return work
+    }
 }

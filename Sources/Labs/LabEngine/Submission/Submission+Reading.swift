@@ -25,6 +25,7 @@ extension Submission {
         (header, name, edition) = (head.header, head.name, head.edition)
         edition?.origin = .current
         (otherAttempts, otherHelp) = (head.otherAttempts ?? [], head.otherHelp ?? [])
+        askDigests = head.askDigests ?? [:]
         self.lines = lines
         self.seal = seal
     }

@@ -1,4 +1,4 @@
-import LabFormat
+package import LabFormat
 
 /// A learner's work in one file: header, all inputs with their recorded effects, and a digest.
 ///
@@ -18,6 +18,8 @@ package struct Submission: Sendable, Hashable {
     package var otherAttempts: [String] = []
     /// Help taken in the learner's other attempts on the lab.
     package var otherHelp: [HelpTaken] = []
+    /// The `Lab.askDigests` of the edition that the learner played; empty in files of 0.14.0 and earlier.
+    var askDigests: [String: String] = [:]
     package var lines: [JournalLine]
     package var seal: Seal
     /// Whether it was read from a store, and not from a file that its learner could edit.
@@ -31,9 +33,10 @@ package struct Submission: Sendable, Hashable {
         var edition: LogicTexts?
         var otherAttempts: [String]?
         var otherHelp: [HelpTaken]?
+        var askDigests: [String: String]?
 
         private enum CodingKeys: String, CodingKey {
-            case format, version, header, name, otherAttempts, otherHelp
+            case format, version, header, name, otherAttempts, otherHelp, askDigests
             case edition = "lab"
         }
     }
@@ -56,13 +59,18 @@ extension Submission {
     }
 
     /// The file's text for a session; `name` is for work that was recorded without one.
+    ///
+    /// - Parameter played: The lab that the learner saw, if the session is a replay in another edition.
     package static func text(
-        of session: Session, edition: LogicTexts? = nil, name: String? = nil, otherAttempts: [String] = [],
+        of session: Session, played: Lab? = nil, edition: LogicTexts? = nil, name: String? = nil,
+        otherAttempts: [String] = [],
         otherHelp: [HelpTaken] = []
     ) throws -> String {
+        let digests = (played ?? session.plan.lab).askDigests
         let head = Head(
             format: format, version: version, header: session.journal.header, name: name, edition: edition?.portable,
-            otherAttempts: otherAttempts.isEmpty ? nil : otherAttempts, otherHelp: otherHelp.isEmpty ? nil : otherHelp)
+            otherAttempts: otherAttempts.isEmpty ? nil : otherAttempts, otherHelp: otherHelp.isEmpty ? nil : otherHelp,
+            askDigests: digests.count > 1 ? digests : nil)
         var body = try JSONLine.encode(head) + "\n"
         for line in session.journal.lines { body += try JSONLine.encode(line) + "\n" }
         let seal = Seal(
@@ -75,6 +83,7 @@ extension Submission {
     package init(header: JournalHeader, lines: [JournalLine], edition: LogicTexts?) {
         let (lab, last) = (edition?.edition?.lab, lines.last?.record)
         (self.header, self.lines, self.edition, isStored) = (header, lines, edition, true)
+        askDigests = lab?.askDigests ?? [:]
         seal = Seal(
             digest: "", lines: lines.count, points: last?.points ?? 0, of: lab?.points(in: header.mode) ?? 0,
             passed: last?.passed ?? 0, steps: lab?.steps(playedIn: header.mode).count ?? 0)

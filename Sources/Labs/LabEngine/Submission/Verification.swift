@@ -243,7 +243,7 @@ extension Submission {
             logic: header.logic, salt: header.salt, labCase: header.labCase,
             inputs: lines.count, points: session.points, of: session.plan.points, steps: steps,
             lastInput: lines.last?.clock, activity: Activity(lines, shown: session.plan.shownCommands),
-            written: WrittenWork(session), uncheckedPoints: unchecked)
+            written: WrittenWork(session)?.following(askDigests, in: session.plan.lab), uncheckedPoints: unchecked)
     }
 }
 

@@ -22,4 +22,7 @@ package struct LabOrigin: RawRepresentable, Sendable, Hashable, Codable {
     /// Whether YAML with only comments is skipped like a block with an error, which leaves its step without points.
     /// That decides the maximum of the edition's attempts.
     var skipsYAMLWithoutKeys: Bool { rawValue <= Self.release14.rawValue }
+
+    /// Whether the texts of written questions are part of the logic hash, by which stored work names its edition.
+    package var hashesWrittenQuestions: Bool { rawValue > Self.release14.rawValue }
 }

@@ -104,6 +104,7 @@ struct DraftTests {
             #expect(try await save("Theirs.", at: path, as: user).status == 404)
         }
         let unreached = path.replacing("question=1%2E1", with: "question=2.1").replacing("fill-it", with: "leave")
+            .replacing("asked=", with: "unused=")
         #expect(try await save("Early.", at: unreached).status == 404)
         #expect(try await save(" \n", at: path).status == 400)
         #expect(field(in: try await lab.get()) == "")

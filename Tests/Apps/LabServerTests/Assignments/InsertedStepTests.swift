@@ -1,6 +1,7 @@
 import Classroom
 import Foundation
 import Grading
+import Hummingbird
 import LabEngine
 import LabFormat
 import LabHosting
@@ -73,6 +74,13 @@ struct InsertedStepTests {
         try #require(try await site.post(queue(question), ["answer": alias, "points": points]).status == 303)
     }
 
+    private func regrade() async throws {
+        let path = site.path("regrade/\(Self.id)")
+        try await site.post(path, ["do": "replay"])
+        try await eventually("the replays to end") { try site.classes.pendingRegrades().isEmpty }
+        try await site.post(path, ["do": "confirm", "previewed": site.get(path).hidden("previewed")])
+    }
+
     private func grades() throws -> [String?] {
         try site.site.labs.grader(of: site.labClass).grades(of: site.labClass).rows.map { $0.grades[Self.id]?.text }
     }
@@ -100,13 +108,38 @@ struct InsertedStepTests {
         #expect(overview.contains("1 of 2 graded") && overview.contains("2 of 2 correct"))
         #expect(!overview.contains("earlier edition"))
 
-        let path = site.path("regrade/\(Self.id)")
-        try await site.post(path, ["do": "replay"])
-        try await eventually("the replays to end") { try site.classes.pendingRegrades().isEmpty }
-        try await site.post(path, ["do": "confirm", "previewed": site.get(path).hidden("previewed")])
+        try await regrade()
         #expect(try await site.get(Self.page, as: first).body.contains("Step 4 of 4"))
         #expect(try grades() == ["6 of 8", "1 of 8"])
         #expect(try await answers() == expected)
+    }
+
+    @Test func reorderedQuestionsKeepTheirAnswersAndGrades() async throws {
+        let ebb = "```quiz points=3\nask: Why Ebb?\nmodel: So.\n```\n"
+        let flood = ebb.replacing("Ebb", with: "Flood")
+        let head = Self.text("Ebb").replacing(ebb, with: "")
+        try await publish(head + ebb + flood)
+        let user = try site.add("A")
+        try await site.site.type(":write 1.1 Moon.", at: Self.page, headers: user.headers)
+        try await mark("1.1", "2")
+        let page = try await site.get(Self.page, as: user)
+        let draftURL = try #require(page.text(after: "id=\"written-1-2-text\"", "data-url=\"", until: "\""))
+
+        try await publish(head + flood + ebb)
+        func savedAnswer(at place: String) async throws -> String? {
+            try await site.get(Self.page, as: user).text(after: "id=\"written-\(place)-text\"", ">")
+        }
+        #expect(try await savedAnswer(at: "1-1") == "Moon.", "The attempt stays in its edition")
+        #expect(try await answers() == ["A,1,2,Moon.,2,3,100,,Why Ebb?"])
+
+        try await regrade()
+        #expect(try await savedAnswer(at: "1-2") == "Moon.")
+        #expect(try await answers() == ["A,1,2,Moon.,2,3,100,,Why Ebb?"])
+        // This page has been open since before the regrade.
+        _ = try await site.site.send(
+            .post, draftURL.replacing("&amp;", with: "&"), user.headers.merging(["X-Fetched": "1"]) { $1 },
+            RequestBody(buffer: ByteBuffer(string: "Wind.")))
+        #expect(try await savedAnswer(at: "1-1") == "Wind.")
     }
 
     @Test func helpRequestsAndChartsFollowTheirStep() async throws {
@@ -122,10 +155,7 @@ struct InsertedStepTests {
         }
         try await publish(Self.text("before", "Ebb", "Flood"))
         try await expectStepThree()
-        let path = site.path("regrade/\(Self.id)")
-        try await site.post(path, ["do": "replay"])
-        try await eventually("the replays to end") { try site.classes.pendingRegrades().isEmpty }
-        try await site.post(path, ["do": "confirm", "previewed": site.get(path).hidden("previewed")])
+        try await regrade()
         #expect(try site.classes.openHelpRequests(in: site.classID).map(\.step) == [3])
         try await expectStepThree()
     }

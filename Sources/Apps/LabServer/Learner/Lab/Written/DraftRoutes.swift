@@ -42,9 +42,10 @@ struct DraftRoutes: Sendable {
         if let problem = WrittenQuestion.problem(inAnswer: answer.fitted) { throw SiteError(.badRequest, problem) }
         let address = try LabAddress(request, context)
         let work: AttemptKey = try address.key(in: context)
+        let names = ["attempt", "question", TypedAnswer.stepField, TypedAnswer.askField]
         let key = TargetKey(
             learner: work.learner, lab: work.lab, scope: work.scope,
-            names: ["attempt", "question", TypedAnswer.stepField].map { query[$0].map { String($0.prefix(200)) } })
+            names: names.map { query[$0].map { String($0.prefix(200)) } })
         let (attempt, question) = try await targets.value(for: key) {
             try await services.query(for: work.learner) { _ in
                 try target(of: answer, attempt: Int64(query["attempt"] ?? "") ?? 0, in: work)

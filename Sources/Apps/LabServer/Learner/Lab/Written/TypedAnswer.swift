@@ -9,8 +9,10 @@ struct TypedAnswer: Sendable {
     let fitted: String
     private let question: QuestionID?
     private let stepID: String?
+    private let askDigest: String?
 
     static let stepField = "step-id"
+    static let askField: String = "asked"
 
     /// - Parameter fields: They name the question.
     init(_ typed: String, fields: FormFields) {
@@ -18,6 +20,7 @@ struct TypedAnswer: Sendable {
         let fits: Bool = text.unicodeScalars.count <= WrittenQuestion.maxCharacters
         fitted = fits ? text : FormFields.message(String(text.unicodeScalars.prefix(WrittenQuestion.maxCharacters)))
         (question, stepID) = (fields["question"].flatMap { QuestionID($0) }, fields[Self.stepField])
+        askDigest = fields[Self.askField]
     }
 
     /// The answer in a form of a lab's page; nil for its other forms.
@@ -30,7 +33,9 @@ struct TypedAnswer: Sendable {
 
     /// Nil unless one of the first `step` steps of the mode asks it.
     func question(in lab: Lab, mode: String, reached step: Int) -> QuestionID? {
-        guard let id = question.flatMap({ lab.writtenQuestion($0, inStep: stepID) }) else { return nil }
+        guard let id = question.flatMap({ lab.writtenQuestion($0, inStep: stepID, asking: askDigest) }) else {
+            return nil
+        }
         return lab.steps(playedIn: mode).prefix(step).contains { $0.line == lab.steps[id.step - 1].line } ? id : nil
     }
 

@@ -47,6 +47,7 @@ struct WrittenBox {
         let names: [(String, String)] = [
             ("question", question.id.description),
             (TypedAnswer.stepField, session.plan.lab.steps[question.id.step - 1].id),
+            (TypedAnswer.askField, session.plan.lab.askDigests[question.id.description] ?? ""),
         ]
         let address: Markup? = page.live.savedID.map {
             " data-url=\"\(url: page.address.path(DraftRoutes.part, names + [("attempt", String($0))]))\""
