@@ -2,5 +2,5 @@
 ///
 /// It goes up by one whenever a rule of the simulation, the shell or the scoring changes; the golden traces fail until it does.
 package enum Behaviour {
-    package static let current = 23
+    package static let current = 24
 }

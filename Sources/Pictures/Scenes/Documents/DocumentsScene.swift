@@ -87,9 +87,12 @@ extension MeasuredRequest {
     /// Nil for bytes and for a zero, unless there is a budget for them.
     fileprivate func cost(_ measure: Measure) -> DocumentsScene.Cost? {
         let amount = costs[measure, default: 0]
-        let text = "\(measure.label): \(Figure.whole(amount))"
+        let isComplete = accesses.isComplete(for: measure)
+        let prefix = isComplete ? "" : "at least "
+        let text = "\(measure.label): \(prefix)\(Figure.whole(amount))"
         if let limit = budget[measure] {
-            return DocumentsScene.Cost(text: "\(text) (budget: \(Figure.whole(limit)))", isOverBudget: amount > limit)
+            return DocumentsScene.Cost(
+                text: "\(text) (budget: \(Figure.whole(limit)))", isOverBudget: amount > limit || !isComplete)
         }
         guard amount > 0, measure != .bytesRead, measure != .bytesWritten else { return nil }
         return DocumentsScene.Cost(text: text, isOverBudget: false)

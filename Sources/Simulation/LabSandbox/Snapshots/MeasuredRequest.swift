@@ -36,3 +36,14 @@ package final class MeasuredRequest: Sendable {
             && places.allSatisfy { origin[$0]?.isSame(as: cluster.version(of: $0)) ?? false }
     }
 }
+
+extension AccessLog {
+    /// If not, its count is only a lower bound, which cannot show that a budget was met.
+    package func isComplete(for measure: CostMeasure) -> Bool {
+        switch measure {
+        case .commands, .shards: true
+        case .documentsRead, .bytesRead: !missesReads
+        case .documentsWritten, .bytesWritten: !missesWrites
+        }
+    }
+}

@@ -24,11 +24,13 @@ package final class AccessLog: @unchecked Sendable {
     /// The size of each document.
     package fileprivate(set) var read: [Place: Int] = [:]
     package private(set) var written: [Place: Int] = [:]
+    /// Whether one command wrote more than an oplog holds, which is where writes are read from.
+    package private(set) var hasOplogGap: Bool = false
 
     package init() {}
 
-    /// If so, the log is incomplete.
-    package var isFull: Bool { max(read.count, written.count) > Self.maxDocuments }
+    package var missesReads: Bool { read.count > Self.maxDocuments }
+    package var missesWrites: Bool { written.count > Self.maxDocuments || hasOplogGap }
 
     /// Notes that a shard is searched.
     func search(of name: Namespace, on shard: ShardID) -> Search {
@@ -39,10 +41,16 @@ package final class AccessLog: @unchecked Sendable {
     /// Notes the writes since an earlier value of `Cluster.oplogEnds`.
     package func noteWrites(in cluster: Cluster, after ends: [OpTime]) {
         for (shard, end) in zip(cluster.shards, ends) {
-            for change in shard.documentChanges(after: end) where !isFull {
-                guard let document = change.after ?? change.before else { continue }
-                let name = Namespace(change.database, change.collection)
+            guard let changes = shard.documentChanges(after: end) else {
+                hasOplogGap = true
                 shards.insert(shard.id)
+                continue
+            }
+            for change in changes {
+                guard let document = change.after ?? change.before else { continue }
+                shards.insert(shard.id)
+                if missesWrites { break }
+                let name = Namespace(change.database, change.collection)
                 written[Place(of: document, in: name, on: shard.id)] = document.bytes.count
             }
         }
@@ -56,7 +64,7 @@ extension AccessLog {
         fileprivate let name: Namespace
         fileprivate let shard: ShardID
 
-        var isFull: Bool { log.isFull }
+        var isFull: Bool { log.missesReads }
 
         func note(_ document: BSONDocument) {
             if !isFull { log.read[Place(of: document, in: name, on: shard)] = document.bytes.count }

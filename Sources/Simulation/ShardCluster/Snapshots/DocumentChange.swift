@@ -40,9 +40,9 @@ extension Cluster {
 }
 
 extension Shard {
-    func documentChanges(after end: OpTime) -> [DocumentChange] {
-        (history.oplog.entries(after: end) ?? []).flatMap {
-            Cluster.changes($0.record, to: $0.object, in: $0.namespace)
-        }
+    /// Nil if the oplog has dropped some of them.
+    func documentChanges(after end: OpTime) -> [DocumentChange]? {
+        guard let entries = history.oplog.entries(after: end) else { return nil }
+        return entries.flatMap { Cluster.changes($0.record, to: $0.object, in: $0.namespace) }
     }
 }

@@ -27,14 +27,28 @@ final class RequestMeter {
         ]
     }
 
-    /// The first count that is over its limit.
+    /// The first count that is over its limit, or that has a limit and is incomplete.
     func excess(over budget: [CostMeasure: Int]) -> BudgetExcess? {
         let costs = costs
         for measure in CostMeasure.allCases {
-            guard let limit = budget[measure], let amount = costs[measure], amount > limit else { continue }
+            guard let limit = budget[measure], let amount = costs[measure] else { continue }
+            guard accesses.isComplete(for: measure) else {
+                return BudgetExcess(measure: measure, phrase: phrase(forIncomplete: measure, limit: limit))
+            }
+            guard amount > limit else { continue }
             return BudgetExcess(measure: measure, phrase: "\(measure.phrase(amount)) (budget: \(limit))")
         }
         return nil
+    }
+
+    private func phrase(forIncomplete measure: CostMeasure, limit: Int) -> String {
+        let isRead = measure == .documentsRead || measure == .bytesRead
+        if !isRead, accesses.hasOplogGap { return "writes more than the oplog holds, which is too much to measure" }
+        let verb = isRead ? "reads" : "writes"
+        let work = "\(verb) more than \(Figure.grouped(Double(AccessLog.maxDocuments))) documents"
+        let countsDocuments = measure == .documentsRead || measure == .documentsWritten
+        if countsDocuments, limit <= AccessLog.maxDocuments { return "\(work) (budget: \(limit))" }
+        return "\(work), which is too many to measure"
     }
 }
 
@@ -80,7 +94,10 @@ extension Machine {
             cluster = try machine.simulation(for: "measureRequest", at: call.span).cluster
             return value
         }
-        guard !meter.accesses.isFull else {
+        guard !meter.accesses.hasOplogGap else {
+            throw measuringError("a command may not write more than the oplog holds", call)
+        }
+        guard !meter.accesses.missesReads, !meter.accesses.missesWrites else {
             let limit = Figure.grouped(Double(AccessLog.maxDocuments))
             throw measuringError("a request may read and write at most \(limit) documents each", call)
         }
