@@ -50,6 +50,12 @@ def reply_to(user, port, host="127.0.0.1"):
     return subprocess.check_output(["bash", "-c", script], cwd="/", text=True, timeout=TIMEOUT, **account)
 
 
+def is_closed_for_nobody(port):
+    # `read` exits with 1 at the end of its input, and with more than 128 after a timeout.
+    call = ["bash", "-c", f"read -t 20 </dev/tcp/127.0.0.1/{port}"]
+    return subprocess.run(call, cwd="/", timeout=TIMEOUT, check=False, **NOBODY).returncode == 1
+
+
 def test_printed_link_ends_with_its_server(program):
     with program.server() as server:
         printed = server.instructor_link
@@ -84,9 +90,15 @@ def test_live_scenes_refuse_other_users(program):
 @needs_root
 def test_driver_port_of_a_lab_closes_the_connections_of_other_users(program):
     with Server(program, "serve", "--driver-port", 0) as server:
-        # `read` exits with 1 at the end of its input, and with more than 128 after a timeout.
-        call = ["bash", "-c", f"read -t 20 </dev/tcp/127.0.0.1/{urlsplit(server.driver_uri).port}"]
-        assert subprocess.run(call, cwd="/", timeout=TIMEOUT, check=False, **NOBODY).returncode == 1
+        assert is_closed_for_nobody(urlsplit(server.driver_uri).port)
+
+
+@needs_root
+def test_sandbox_with_a_loaded_file_answers_only_its_owner(program):
+    (program.folder / "orders.json").write_text('{"number": 1}\n')
+    with Sandbox(program, "--load", "orders.json") as sandbox:
+        assert sandbox.client().test.orders.count_documents({}) == 1
+        assert is_closed_for_nobody(sandbox.port)
 
 
 def test_worker_that_starts_on_a_read_only_store_recovers(unprivileged):

@@ -46,7 +46,12 @@ struct SandboxCommand: ParsableCommand {
         guard (0...65_535).contains(webPort ?? 0) else {
             throw ValidationError("--web-port must be between 0 and 65535.")
         }
+        // The owner of a connection is only known for IPv4.
+        if isOwnerOnly, access.address == "::1" { throw ValidationError("--load with --host ::1 requires --user.") }
     }
+
+    /// Other users of the machine may not be allowed to read the loaded file.
+    private var isOwnerOnly: Bool { loading.load != nil && access.user == nil }
 
     func run() throws {
         // With a page, the web server handles the signals itself.
@@ -82,7 +87,7 @@ struct SandboxCommand: ParsableCommand {
     private func listen(_ owner: SandboxOwner) throws -> WireListener {
         _ = SiteServer.raiseFileLimit()
         do throws(ListenError) {
-            return try owner.listen(host: access.address, port: port)
+            return try owner.listen(host: access.address, port: port, isOwnerOnly: isOwnerOnly)
         } catch {
             throw PlainError(
                 error.message + (error.isPortInUse ? " Choose another --port, or 0 for any free port." : ""))

@@ -52,9 +52,11 @@ package final class SandboxOwner: WireBackend, @unchecked Sendable {
 
     deinit { timer.cancel() }
 
-    package func listen(host: String = "127.0.0.1", port: Int) throws(ListenError) -> WireListener {
+    package func listen(host: String = "127.0.0.1", port: Int, isOwnerOnly: Bool = false) throws(ListenError)
+        -> WireListener
+    {
         let nodes: [NodeDescription] = snapshot().describeNodes(includingMembers: options.includesMembers)
-        let opened = try WireListener(backend: self, host: host, port: port, nodes: nodes)
+        let opened = try WireListener(backend: self, host: host, port: port, nodes: nodes, isOwnerOnly: isOwnerOnly)
         queue.sync { listener = opened }
         return opened
     }
