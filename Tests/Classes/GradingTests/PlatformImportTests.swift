@@ -65,10 +65,10 @@ struct PlatformImportTests {
         #expect(failure { try table(canvas(possible: "#VALUE!,10")) }.contains("is not a number: #VALUE!"))
     }
 
-    @Test("Moodle exports no maximum: each lab's is named, and an option sets another")
+    @Test("Moodle exports no maximum: an option must give it")
     func maximum() throws {
         let export = moodle("Assignment: t/base (Real),Assignment: t/more (Real)", bo: "-,-", al: "-,-")
-        #expect(try table(export).remarks[0].contains("out of 3 points. If the assignment has a different maximum"))
+        #expect(failure { try table(export, maxPoints: ["t/base=3"]) }.hasSuffix("--max-points 't/more=POINTS'."))
         #expect(try grades(table(export, maxPoints: ["10", "t/more=1.5"])).suffix(2) == [["10", ""], ["", "1"]])
         for text in ["0", "-1", "ten", "t/base="] {
             #expect(failure { try table(export, maxPoints: [text]) }.contains("is not valid"))
@@ -142,7 +142,7 @@ struct PlatformImportTests {
     func unmapped() throws {
         let export = moodle("Assignment: Lab 1 (Real),Assignment: Lab 2 (Real)", bo: "-,2.00", al: "-,-")
         #expect(try table(export).remarks.last?.hasSuffix("Bo Chen (2.00 in \"Assignment: Lab 2 (Real)\").") == true)
-        let mapped = try table(export, columns: ["t/base=Lab 1", "t/more=Assignment: Lab 2 (Real)"])
+        let mapped = try table(export, columns: ["t/base=Lab 1", "t/more=Assignment: Lab 2 (Real)"], maxPoints: ["3"])
         #expect(grades(mapped).suffix(2) == [["3", "2.00"], ["", "2"]])
     }
 
@@ -152,21 +152,22 @@ struct PlatformImportTests {
     func languages(title: String) throws {
         let titles = ["t/base", "t/more"].map { title.replacing("LAB", with: $0) }
         #expect(
-            try grades(table(moodle(titles.joined(separator: ","), bo: "-,2.00", al: "-,-")))
+            try grades(table(moodle(titles.joined(separator: ","), bo: "-,2.00", al: "-,-"), maxPoints: ["3"]))
                 == [titles, ["3", "2.00"], ["", "2"]])
     }
 
     @Test("Of several formats of one Moodle item, the points are used")
     func formats() throws {
         let export = moodle("t/base (Real),t/base (Percentage),t/base (Feedback)", bo: "1.00,33.33 %,Good", al: "-,-,")
-        #expect(try grades(table(export))[0] == ["t/base (Real)", "t/more"])
+        #expect(try grades(table(export, maxPoints: ["3"]))[0] == ["t/base (Real)", "t/more"])
     }
 
     @Test(
         "Moodle's time of export is kept",
         arguments: ["Last downloaded from this course", "Última descarga de este curso"])
     func exportTime(title: String) throws {
-        let result = try table(moodle("t/base (Real),\(title)", bo: "-,1790582400", al: "-,1790582400"))
+        let export = moodle("t/base (Real),\(title)", bo: "-,1790582400", al: "-,1790582400")
+        let result = try table(export, maxPoints: ["3"])
         #expect(result.table.rows.map(\.last) == [title, "1790582400", "1790582400"])
     }
 

@@ -12,7 +12,7 @@ struct ImportPlanText {
 
     var firstProblem: String? {
         guard let column = plan.columns.first(where: { $0.problem != nil }), let problem = column.problem else {
-            return nil
+            return unknownMaximum
         }
         let remedy: String? =
             switch problem {
@@ -23,6 +23,17 @@ struct ImportPlanText {
             case .notPoints, .skippedByCanvas: nil
             }
         return problem.message + (remedy.map { " " + $0 } ?? "")
+    }
+
+    /// Moodle exports no maximum, and would take 8 of 8 points as 8 of 100.
+    private var unknownMaximum: String? {
+        let column = plan.columns.first { column in
+            guard let existing = column.existing else { return false }
+            return column.maximum == nil && plan.roster.grades.maximum(of: existing).isEmpty
+        }
+        return column.map {
+            "The export has no maximum for the column \"\($0.title)\". Pass it with --max-points '\($0.lab.id)=POINTS'."
+        }
     }
 
     var remarks: [String] {
@@ -85,9 +96,7 @@ struct ImportPlanText {
         if let maximum = column.maximum, maximum != maxPoints {
             return "\(start), scaled from \(Points.text(maxPoints)) to \(Points.counted(maximum))."
         }
-        let isUnknown = column.existing != nil && column.maximum == nil
-        let advice = isUnknown ? " If the assignment has a different maximum, use --max-points." : ""
-        return "\(start), out of \(Points.counted(maxPoints)).\(advice)"
+        return "\(start), out of \(Points.counted(maxPoints))."
     }
 
     private func conflicts(in column: ImportColumn) -> [String] {
