@@ -154,14 +154,50 @@ extension CommandLineTests {
             #expect(result.error.contains("address for them: Bo Ek (in/1.submission).\n"))
         }
 
+        @Test("Unknown titles are refused until options choose the columns")
+        func chosenColumns() throws {
+            let shardlab = try shardlab([("Learner A", true)])
+            try shardlab.write("Term,Kin,Called,Badge\nSpring,A,Learner,101\n", to: "list.csv")
+            let command: [String] = ["verify", "in", "--csv", "-", "--roster", "list.csv"]
+            let refused = try shardlab(command)
+            #expect(refused.status == 2)
+            #expect(refused.error.contains("\"Called\" and \"Badge\". Choose it with --name-column TITLE"))
+            #expect(try shardlab(command + ["--name-column", "Nope"]).error.contains("has no column \"Nope\""))
+            let options: [String] = ["--name-column", "called", "--name-column", "Kin", "--id-column", "4"]
+            #expect(try shardlab(command + options).output.hasSuffix("\nA,Learner,101,4\n"))
+        }
+
+        @Test("A Moodle column gets no points until its maximum is given")
+        func unknownMaximum() throws {
+            let shardlab = try shardlab([("Learner A", true)])
+            let export = "First name,Last name,Email address,sample/shop (Real)\nLearner,A,a@example.org,-\n"
+            try shardlab.write(export, to: "list.csv")
+            let command: [String] = ["verify", "in", "--csv", "-", "--roster", "list.csv"]
+            let refused = try shardlab(command)
+            #expect(refused.status == 2)
+            #expect(refused.output.isEmpty)
+            #expect(try shardlab(command + ["--max-points", "100"]).output.hasSuffix("a@example.org,100\n"))
+        }
+
+        @Test("A labs folder among the submissions is used only on request")
+        func submittedLabs() throws {
+            let shardlab = try shardlab([("Learner A", true)])
+            for arguments in [["verify", "."], ["class", "in/.."], ["verify", "in", "labs"]] {
+                let refused = try shardlab(arguments)
+                #expect(refused.status == 2)
+                #expect(refused.error.contains("The folder labs is among the submissions"))
+            }
+            #expect(try shardlab("verify", ".", "--labs", "labs").output.contains("4 of 4 points"))
+        }
+
         @Test("Rejects a file that is not a roster, and never overwrites a submission")
         func refused() throws {
             let shardlab = try shardlab([("ann", true)])
             let lists = [
                 "PK\u{3}\u{4}": "is a workbook or an archive", "<html><table>": "is a web page or XML",
-                "a,b\n1,2\n": "has no header row with names",
+                "Learner A,1\nLearner B,2\n": "has no header row",
                 "Student,ID,SIS Login ID\nAnn,1,ann\n": "has no Section column",
-                "First name,Last name\nAnn,Lee\n": "has names only",
+                "First name,Last name\nAnn,Lee\n": "Choose it with --id-column",
                 "First name,Last name,Username\n\"Ann,Lee,al\n": "the quotation mark on line 2 is never closed",
             ]
             for (text, cause) in lists {

@@ -37,7 +37,7 @@ struct GradedClass {
         try await site.post("\(room.path)/\(part)", fields, headers: instructor.headers, isFetched: false)
     }
 
-    /// Returns when the files have been replayed.
+    /// Returns when the files have been replayed, or the roster has been saved.
     @discardableResult
     func upload(_ files: [(name: String, bytes: [UInt8])], to part: String = "uploads") async throws -> Site.Answer {
         var body = ByteBuffer()
@@ -49,7 +49,7 @@ struct GradedClass {
         let headers = instructor.headers.merging(["Content-Type": "multipart/form-data; boundary=limit"]) { $1 }
         let answer = try await site.send(.post, "\(room.path)/\(part)", headers, RequestBody(buffer: body))
         try await finishReplays()
-        return answer
+        return try await site.submitRoster(answer, headers: instructor.headers)
     }
 
     func finishReplays() async throws {

@@ -22,7 +22,7 @@ struct RosterTests {
     }
 
     @Test(
-        "Names, ID numbers and e-mail addresses are found by their values",
+        "Names and ID numbers are found by their titles, and e-mail addresses also by their form",
         arguments: [
             "Nome,Sobrenome,Número de identificação,Instituição,Endereço de email",
             "Imię,Nazwisko,Numer ID,Instytucja,Adres e-mail", "名,姓,学号,机构,电子邮件地址",
@@ -36,7 +36,7 @@ struct RosterTests {
         #expect(try plan(text).table().rows.dropFirst() == [["Bo", "Chen", "s1", "Bo@example.org", "2"]])
     }
 
-    @Test("An export in an unknown language survives moved columns, added rows and formatted numbers")
+    @Test("An export in another language survives moved columns, added rows and formatted numbers")
     func edited() throws {
         let text = """
             Adres e-mail;Instytucja;Nazwisko;Imię;Ostatnio pobrane;t/base (Rzeczywista)

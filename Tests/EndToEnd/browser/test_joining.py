@@ -6,7 +6,22 @@ from support.accessibility import findings
 
 from .test_sharing import own_link
 
-ROSTER = b'Student,ID,SIS Login ID,Section\n"Learner, 07",101,login101,A\n"Learner, 07",102,login102,A\n'
+ROSTER = b'Enrolled as,ID,Login,Group\n"Learner, 07",101,login101,A\n"Learner, 07",102,login102,A\nTotal: 2\n'
+
+
+def upload_roster(instructor, screenshot):
+    """The column of names has an unknown title, so the instructor chooses it."""
+    instructor.open("/classes/1/people")
+    file = {"name": "list.csv", "mimeType": "text/csv", "buffer": ROSTER}
+    instructor.page.locator("input[type=file]").set_input_files(file)
+    instructor.press("Upload")
+    screenshot(instructor, "roster-unknown")
+    instructor.page.get_by_role("combobox", name="Enrolled as").select_option(label="Full name")
+    instructor.press("Preview")
+    screenshot(instructor, "roster-chosen")
+    assert findings(instructor) == []
+    instructor.press("Save roster")
+    assert "Roster uploaded." in instructor.text
 
 
 def test_namesakes(browser, shared_site, screenshot):
@@ -14,8 +29,7 @@ def test_namesakes(browser, shared_site, screenshot):
     instructor, learner = browser.person(shared_site.address), browser.person(shared_site.address, height=700)
     instructor.open(shared_site.instructor_link)
     code = re.search(r"\b[A-Z0-9]{3}-[A-Z0-9]{3}\b", instructor.text)[0]
-    file = {"name": "export.csv", "mimeType": "text/csv", "buffer": ROSTER}
-    assert instructor.context.request.post("/classes/1/roster", multipart={"roster": file}).ok
+    upload_roster(instructor, screenshot)
     learner.open(f"/join/{code}")
     learner.field("Name").fill("Learner 07")
     learner.press("Join")

@@ -67,6 +67,7 @@ class Lesson:
         export = {"name": "grades.csv", "mimeType": "text/csv", "buffer": CANVAS_EXPORT.encode()}
         page.locator("input[type=file]").set_input_files(export)
         instructor.press("Upload")
+        instructor.press("Save roster")
         self.follow("Show on the projector")
         self.check(instructor, "projector")
         code = re.search(r"\b\w{3}-\w{3}\b", instructor.text)[0]

@@ -175,7 +175,7 @@ def test_the_demo_and_practice_open_after_the_lab_and_end_its_grading(program, i
 def test_missed_work_is_zero_unless_it_may_be_in_a_second_account(server, instructor, ann):
     instructor.assign(**{f"due-{LAB}": "2020-01-01T18:00"})
     Player(server.port).join(server, "Bo").type(*SOLVE)
-    instructor.upload(f"{CLASS}/roster", "roster", "canvas.csv", ROSTER.encode())
+    instructor.upload_roster(CLASS, "canvas.csv", ROSTER.encode())
     assert "<span>missed</span>" in instructor.get(f"{CLASS}/gradebook")
     assert "1 of 2 match" in instructor.get(f"{CLASS}/grades")
     assert instructor.exported() == "0"
@@ -193,7 +193,7 @@ def sit(exam, player, *lines):
 @pytest.mark.parametrize("has_roster_first", [True, False])
 def test_a_second_account_is_not_exported_until_staff_decide(server, instructor, has_roster_first):
     def upload_roster():
-        instructor.upload(f"{CLASS}/roster", "roster", "canvas.csv", ROSTER.encode())
+        instructor.upload_roster(CLASS, "canvas.csv", ROSTER.encode())
 
     exam = Exam(instructor, LAB, title="The shop")
     if has_roster_first:
@@ -233,7 +233,7 @@ def test_a_merge_asks_which_sitting_counts_and_previews_the_grade(server, instru
 
 def test_learners_find_their_roster_entry(server, instructor):
     roster = "Name,NetID,Email\nWei Wang,ww1,a@example.org\nWei Wang,ww2,b@example.org\nThi Minh Nguyen,tn1,c@example.org\n"
-    instructor.upload(f"{CLASS}/roster", "roster", "list.csv", roster.encode())
+    instructor.upload_roster(CLASS, "list.csv", roster.encode())
     Player(server.port).join(server, "Wei Wang", identifier="WW2")
     Player(server.port).join(server, "Minh Nguyen", listed=2)
     for name, status in [("Minh Nguyen", 409), ("Thi Nguyen", 200)]:

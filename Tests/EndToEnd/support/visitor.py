@@ -1,6 +1,7 @@
 """An HTTP client for servers on loopback. It keeps cookies and does not follow redirects."""
 
 import contextlib
+import html
 import http.client
 import re
 import urllib.parse
@@ -9,6 +10,8 @@ from dataclasses import dataclass
 from typing import Self
 
 from .waiting import TIMEOUT
+
+MULTIPART = {"Content-Type": "multipart/form-data; boundary=boundary"}
 
 
 class NoResponse(Exception):
@@ -69,8 +72,19 @@ class Visitor:
 
     def upload(self, path: str, field: str, name: str, content: bytes, status: int | None = 303) -> Response:
         head = f'--boundary\r\nContent-Disposition: form-data; name="{field}"; filename="{name}"\r\n\r\n'
-        headers = {"Content-Type": "multipart/form-data; boundary=boundary"}
-        return self.request("POST", path, head.encode() + content + b"\r\n--boundary--\r\n", headers, status)
+        return self.request("POST", path, head.encode() + content + b"\r\n--boundary--\r\n", MULTIPART, status)
+
+    def upload_roster(self, class_path: str, name: str, content: bytes) -> None:
+        """Saves a roster with the columns that its preview has selected."""
+        page = self.upload(f"{class_path}/roster", "roster", name, content, status=200).text
+        [action] = re.findall(r'id="roster-preview" method="post" action="(.*?)"', page)
+        fields = re.findall(r'type="hidden" name="(.*?)" value="(.*?)"', page)
+        fields += [("role", role) for role in re.findall(r'<option value="(\w*)" selected>', page)]
+        parts = [
+            f'--boundary\r\nContent-Disposition: form-data; name="{field}"\r\n\r\n{html.unescape(value)}\r\n'
+            for field, value in fields
+        ]
+        self.request("POST", action, "".join([*parts, "--boundary--\r\n"]).encode(), MULTIPART, 303)
 
     def sign_in(self, link: str) -> Self:
         """Opens a personal link, such as the instructor's."""

@@ -27,8 +27,10 @@ struct ClassCommand: ParsableCommand {
         completion: .file())
     var roster: String?
 
+    @OptionGroup var rosterColumns: RosterColumnOptions
+
     func run() throws {
-        let roster = try roster.map { try Roster(path: $0) }
+        let roster = try rosterColumns.roster(at: roster)
         let library = try work.searchPath()
         let source = try work.source(in: library)
         let batch = try work.verify(source, in: library)

@@ -37,6 +37,8 @@ struct Verify: ParsableCommand {
             valueName: "file"), completion: .file())
     var rosterFile: String?
 
+    @OptionGroup var rosterColumns: RosterColumnOptions
+
     @Option(
         help: ArgumentHelp("Put a lab's points in this column of the roster. Repeatable.", valueName: "lab=title"))
     var column: [String] = []
@@ -97,7 +99,7 @@ struct Verify: ParsableCommand {
 
     func run() throws {
         let rules = VerifyRules(deadlines: try Deadlines(due: due, extensions: extensions), lab: lab, accepted: accept)
-        let roster = try rosterFile.map { try Roster(path: $0) }
+        let roster = try rosterColumns.roster(at: rosterFile)
         let options = try GradebookOptions(
             columns: column, maxPoints: maxPoints, matches: match, overwritesGrades: overwriteGrades,
             raisesGrades: raiseGrades, isSpreadsheet: spreadsheet)

@@ -42,7 +42,7 @@ extension FuzzTests {
             _ = damaged.withUnsafeBytes { try? MultipartForm($0, boundary: Multipart.boundary) }
             if round.isMultiple(of: 20) { statuses.insert(try await site.upload(damaged).status) }
         }
-        #expect(statuses == [303, 400] && site.site.log.messages.isEmpty)
+        #expect(statuses.subtracting([200]) == [303, 400] && site.site.log.messages.isEmpty)
     }
 }
 

@@ -84,8 +84,13 @@ final class ManagedSite {
         return try await post(String(action.1), fields: fields, as: user)
     }
 
+    /// Uploads a roster, and saves it as its preview shows it.
     @discardableResult
     func upload(_ body: [UInt8], headers: [String: String] = [:]) async throws -> Site.Answer {
+        try await site.submitRoster(previewRoster(body, headers: headers), headers: instructor.headers)
+    }
+
+    func previewRoster(_ body: [UInt8], headers: [String: String] = [:]) async throws -> Site.Answer {
         let all = instructor.headers.merging(["Content-Type": Multipart.contentType]) { $1 }.merging(headers) { $1 }
         return try await site.send(.post, path("roster"), all, RequestBody(buffer: ByteBuffer(bytes: body)))
     }

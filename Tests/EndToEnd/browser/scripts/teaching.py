@@ -71,7 +71,7 @@ def joining(program: Program, browser: Browser, album: Album) -> None:
         join(site)
         instructor.open(f"{CLASS}/projector")
         album.save_page("projector", instructor)
-        Visitor(site.port).sign_in(site.instructor_link).upload(f"{CLASS}/roster", "roster", "canvas.csv", ROSTER.encode())
+        Visitor(site.port).sign_in(site.instructor_link).upload_roster(CLASS, "canvas.csv", ROSTER.encode())
         instructor.open(f"{CLASS}/people")
         album.save_page("people", instructor)
 
@@ -173,4 +173,5 @@ def exam(program: Program, browser: Browser, album: Album) -> None:
 
         instructor.open(f"{CLASS}/grades")
         upload(instructor, "roster", "canvas.csv", ROSTER.encode())
+        follow(instructor, "Save roster")
         album.save_page("download-grades", instructor, "main .columns")

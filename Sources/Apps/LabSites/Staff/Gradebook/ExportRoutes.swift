@@ -6,7 +6,6 @@ import LabHosting
 import LabServer
 import LabViews
 import Storage
-import SystemIO
 
 /// The preview of the grades, the corrections to it, and the download.
 struct ExportRoutes: Sendable {
@@ -108,20 +107,17 @@ struct ExportRoutes: Sendable {
     }
 
     private func replaceRoster(_ request: Request, _ membership: Membership) async throws -> Response {
-        let upload = try await services.forms.upload(of: request, maxBytes: Roster.maxBytes).files.first
-        var problem = "Choose a file."
+        let back = ClassAddress(membership.labClass).path("grades")
         do {
-            if let upload {
-                let file = RosterFile(name: upload.name, bytes: upload.bytes, uploaded: WallTime.now())
-                try await services.query(for: membership.queue) { classes in
-                    try classes.replaceRoster(with: file, of: membership.labClass.id)
-                }
-                return .seeOther(ClassAddress(membership.labClass).path("grades"), notice: Outcome.roster)
+            let upload = try await RosterUpload(request, forms: services.forms)
+            return try await services.query(for: membership.queue) { classes in
+                try upload.respond(
+                    for: membership, at: "grades/roster", back: back, notice: Outcome.roster, in: classes,
+                    clock: WallTime.now())
             }
-        } catch let error as PlainError {
-            problem = error.message
+        } catch let error as SiteError where error.status == .badRequest {
+            return try await preview(membership, Notice(problem: error.message), status: .badRequest)
         }
-        return try await preview(membership, Notice(problem: problem), status: .badRequest)
     }
 
     private func matchPage(_ context: SiteContext) async throws -> Response {

@@ -131,14 +131,17 @@ struct ManagingRoutes: Sendable {
 
     private func uploadRoster(_ request: Request, _ context: SiteContext, page: @escaping Page) async throws -> Response
     {
-        let upload: Result<MultipartForm, SiteError>
+        let upload: Result<RosterUpload, SiteError>
         do {
-            upload = .success(try await services.forms.upload(of: request, maxBytes: Roster.maxBytes))
+            upload = .success(try await RosterUpload(request, forms: services.forms))
         } catch let error as SiteError {
             upload = .failure(error)
         }
         return try await submit(context, fields: FormFields(""), page: page) {
-            try PeopleForm(request: ClassRequest($0)).setRoster(upload.get().files.first)
+            let staff = try ClassRequest($0)
+            return try upload.get().respond(
+                for: staff.membership, at: "roster", back: staff.address.path("people"), notice: Change.roster,
+                in: staff.classes, clock: staff.now)
         }
     }
 

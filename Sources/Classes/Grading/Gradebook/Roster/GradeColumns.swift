@@ -23,7 +23,7 @@ struct GradeColumns: Sendable {
 
     init(_ header: RosterHeader, entries: [Roster.Entry], possible: [String]) {
         self.possible = possible
-        let personal = Set(header.identityColumns.map(\.index) + header.profile)
+        let personal = Set(header.identityColumns.map(\.index) + header.personalColumns)
         var columns = header.titles.enumerated().filter { !personal.contains($0.offset) && !$0.element.isEmpty }
             .map { Roster.Column(index: $0.offset, title: $0.element) }
         guard header.platform == .moodle else {

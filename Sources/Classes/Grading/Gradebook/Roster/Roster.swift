@@ -71,6 +71,8 @@ package struct Roster: Sendable {
     let identityColumns: [Column]
     let grades: GradeColumns
     package internal(set) var unsupportedFormat: UnsupportedFormat?
+    /// The rows that are totals or notes, and not people.
+    package internal(set) var summaryRows: [String] = []
     private let positions: [String: Int]
 
     init(platform: Platform, entries: [Entry], identityColumns: [Column], grades: GradeColumns) {

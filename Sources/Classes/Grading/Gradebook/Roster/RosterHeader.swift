@@ -1,111 +1,137 @@
 import Classroom
 import Foundation
 
-/// The header row of an export, and which of its columns identify people.
+/// The header row of a roster, and which of its columns identify people.
 ///
-/// Canvas writes these titles in English. Moodle's depend on the language and the site, so unknown ones are recognised
-/// by the cells below them.
-struct RosterHeader {
+/// Columns are recognised by their titles, never by their position. Only e-mail addresses are also found by their form.
+struct RosterHeader: Sendable {
     /// How many rows may stand above the header, or between it and the first person.
     static let maxLeadingRows = 20
 
-    /// The index of the header row.
-    let row: Int
     let titles: [String]
+    /// One for each title.
+    private(set) var roles: [ColumnRole?]
+    /// The column of full names, or those of given and family names. Empty if they are unknown or ambiguous.
     private(set) var names: [Int] = []
     /// The identifier columns, most stable first: Canvas's ID, or else the e-mail address.
     private(set) var identifiers: [Int] = []
-    /// Columns such as "Department", which neither identify people nor hold grades.
-    private(set) var profile: [Int] = []
     private let meanings: [ColumnTitle?]
-    /// Canvas's identity columns, in the order and spelling in which it imports them.
+    /// The first rows below the header.
+    private let sample: [[String]]
+    /// Canvas's identity columns, in the order and spelling in which it imports them. Empty for other files.
     private let canvasColumns: [Roster.Column]
 
-    var platform: Roster.Platform { canvasColumns.count > 2 ? .canvas : .moodle }
+    var platform: Roster.Platform { canvasColumns.isEmpty ? .moodle : .canvas }
     var hasSection: Bool { canvasColumns.last?.title == "Section" }
+    /// False for a row that is only the most likely header.
+    var isRecognized: Bool { Self.isHeader(meanings) }
+    /// The columns with a well-known title, which hold no grades.
+    var personalColumns: [Int] { titles.indices.filter { meanings[$0] != nil } }
 
     var identityColumns: [Roster.Column] {
         platform == .canvas
             ? canvasColumns : (names + identifiers).sorted().map { Roster.Column(index: $0, title: titles[$0]) }
     }
 
-    /// Nil if none of the first rows of a table is a header.
-    static func find(in rows: [[String]]) -> RosterHeader? {
-        let firstAddress = rows.firstIndex { $0.contains(where: isEmailAddress) }
-        let candidates = rows.indices.prefix(maxLeadingRows)
-        var header = candidates.lazy.map { RosterHeader(rows[$0], row: $0) }.first(where: \.namesPeople)
-        if header == nil, let firstAddress {
-            let width = { (row: Int) in rows[row].count { !$0.isEmpty } }
-            header = candidates.prefix(firstAddress).max { width($0) < width($1) }.map {
-                RosterHeader(rows[$0], row: $0)
-            }
-        }
-        guard var header else { return nil }
-        if header.platform == .moodle { header.recognizeColumns(in: rows[(header.row + 1)...]) }
-        return header.namesPeople ? header : nil
+    /// The first row with well-known titles, or else the widest one above the people. Nil if there is neither.
+    static func position(in rows: [[String]]) -> Int? {
+        let candidates = rows.prefix(maxLeadingRows)
+        if let known = candidates.firstIndex(where: { isHeader($0.map(ColumnTitle.init)) }) { return known }
+        let widths: [Int] = candidates.prefix { !$0.contains(where: isEmailAddress) }.map { $0.count { !$0.isEmpty } }
+        guard let width = widths.max(), width > 1, let widest = widths.firstIndex(of: width) else { return nil }
+        return rows[widest].contains { Int($0) != nil } ? nil : widest
     }
 
-    private init(_ titles: [String], row: Int) {
-        (self.row, self.titles) = (row, titles)
+    private static func isHeader(_ meanings: [ColumnTitle?]) -> Bool {
+        meanings.count { $0 != nil && $0 != .profile } > 1
+    }
+
+    init(_ titles: [String], above rows: [[String]]) {
+        self.titles = titles
+        sample = Array(rows.prefix(Self.maxLeadingRows))
+        meanings = titles.map(ColumnTitle.init)
+        canvasColumns = Self.canvasColumns(among: titles)
+        roles = titles.map { _ in nil }
+        let nameRoles = findNames()
+        names = nameRoles.keys.sorted()
+        identifiers = findIdentifiers()
+        for (column, role) in nameRoles { roles[column] = role }
+        for column in identifiers { roles[column] = .identifier }
+    }
+
+    private static func canvasColumns(among titles: [String]) -> [Roster.Column] {
         let keys = titles.map(ColumnTitle.key)
-        meanings = keys.map(ColumnTitle.init)
-        let isCanvas = keys.contains("id") && (keys.contains("student") || keys.contains("lastname"))
-        canvasColumns = (isCanvas ? ColumnTitle.canvas : []).compactMap { title in
+        let columns: [Roster.Column] = ColumnTitle.canvas.compactMap { title in
             keys.firstIndex(of: ColumnTitle.key(title)).map { Roster.Column(index: $0, title: title) }
         }
-        for (index, meaning) in meanings.enumerated() {
-            switch meaning {
-            case .givenName, .familyName, .fullName: names.append(index)
-            case .identifier: identifiers.append(index)
-            case .profile: profile.append(index)
-            case nil: break
-            }
-        }
-        if platform == .canvas, let id = keys.firstIndex(of: "id") {
-            identifiers = [id] + identifiers.filter { $0 != id }
-        }
+        let found = Set(columns.map(\.title))
+        let hasPeople = found.contains("ID") && !found.isDisjoint(with: ["Student", "LastName"])
+        // Many other lists have these titles too.
+        return hasPeople && !found.isSubset(of: ["Student", "LastName", "FirstName", "ID"]) ? columns : []
     }
 
-    private var namesPeople: Bool {
-        !names.isEmpty && names.count + identifiers.count > 1 || !identifiers.isEmpty && hasSection
+    private func findNames() -> [Int: ColumnRole] {
+        let given = columns(titled: .role(.givenName))
+        let family = columns(titled: .role(.familyName))
+        if given.count == 1, family.count == 1 { return [given[0]: .givenName, family[0]: .familyName] }
+        let others = columns(titled: .role(.fullName)) + columns(titled: .name)
+        // A column "Student" may also hold their numbers.
+        let texts = others.filter { column in mostCells(in: column) { $0.contains(where: \.isLetter) } ?? true }
+        guard texts.count == 1 else { return [:] }
+        let name = texts[0]
+        let parts = given + family
+        guard meanings[name] == .name, parts.count == 1, !repeats(parts[0], in: name) else { return [name: .fullName] }
+        return given.isEmpty ? [name: .givenName, parts[0]: .familyName] : [parts[0]: .givenName, name: .familyName]
     }
 
-    /// Moodle exports the first and the last name, then fields such as the ID number, then the e-mail address.
-    private mutating func recognizeColumns(in rows: ArraySlice<[String]>) {
-        let cells = { (column: Int) -> [String] in
-            rows.compactMap { column < $0.count && !$0[column].isEmpty ? $0[column] : nil }
+    private func findIdentifiers() -> [Int] {
+        let titled = columns(titled: .role(.identifier))
+        // An address that most rows share is somebody else's, such as an advisor's.
+        let untitled = columns(titled: nil).lazy.filter { column in
+            let values = cells(in: column)
+            return !titles[column].isEmpty && 2 * Set(values).count > values.count
         }
-        let unknown = titles.indices.filter { meanings[$0] == nil && !titles[$0].isEmpty && !titles[$0].hasSuffix(")") }
-        let address = (identifiers + unknown).first { column in
-            let values = cells(column)
-            return 2 * values.count(where: Self.isEmailAddress) > values.count
-        }
-        guard let address else { return }
-        identifiers = [address] + identifiers.filter { $0 != address }
-        let hasDigits = { (column: Int) in cells(column).allSatisfy { $0.contains(where: \.isNumber) } }
-        let others = unknown.filter { $0 != address && !cells($0).isEmpty }
-        if names.count < 2, !meanings.contains(.fullName) {
-            // If the columns were moved, the names are the texts that vary most.
-            let rank = { (column: Int) in column < min(address, 2) ? Int.max : Set(cells(column)).count }
-            let texts = others.filter { !hasDigits($0) }.sorted { rank($0) > rank($1) }
-            names = (names + texts.prefix(2 - names.count)).sorted()
-        }
-        guard meanings[address] == nil else { return }
-        for column in unknown where column < address && !names.contains(column) {
-            let values = cells(column)
-            let isUnique = !values.isEmpty && Set(values).count == values.count
-            if isUnique, hasDigits(column), !values.contains(where: { $0.contains(" ") }) {
-                identifiers.append(column)
-            } else {
-                profile.append(column)
-            }
-        }
+        let canvasID: Int? = canvasColumns.first { $0.title == "ID" }?.index
+        guard let first = canvasID ?? titled.first(where: holdsAddresses) ?? untitled.first(where: holdsAddresses)
+        else { return titled }
+        return [first] + titled.filter { $0 != first }
     }
 
-    private static func isEmailAddress(_ cell: String) -> Bool {
+    /// A title with which the column is recognised as `role`. With nil, it is not recognised at all.
+    func title(of column: Int, as role: ColumnRole?) -> String {
+        guard let role else {
+            let isHarmless = meanings[column] == .profile || meanings[column] == nil && !holdsAddresses(column)
+            return isHarmless ? titles[column] : ""
+        }
+        if meanings[column] == .role(role) { return titles[column] }
+        return role == .identifier && holdsAddresses(column) ? "Email address" : role.title
+    }
+
+    private func columns(titled meaning: ColumnTitle?) -> [Int] { titles.indices.filter { meanings[$0] == meaning } }
+
+    private func cells(in column: Int) -> [String] {
+        sample.filter { column < $0.count }.map { $0[column] }.filter { !$0.isEmpty }
+    }
+
+    /// Nil if the column is empty.
+    private func mostCells(in column: Int, satisfy condition: (String) -> Bool) -> Bool? {
+        let values = cells(in: column)
+        return values.isEmpty ? nil : 2 * values.count(where: condition) > values.count
+    }
+
+    private func holdsAddresses(_ column: Int) -> Bool { mostCells(in: column, satisfy: Self.isEmailAddress) ?? false }
+
+    /// Whether most cells of the column `whole` have the words of the column `part`.
+    private func repeats(_ part: Int, in whole: Int) -> Bool {
+        let rows = sample.filter { max(part, whole) < $0.count }
+        let repeating = rows.count { Set(NameWords.plain($0[whole])).isSuperset(of: NameWords.plain($0[part])) }
+        return 2 * repeating > rows.count
+    }
+
+    static func isEmailAddress(_ cell: String) -> Bool {
         var (signs, hasDomain) = (0, false)
         for byte in cell.utf8 {
-            if byte <= UInt8(ascii: " ") || byte == UInt8(ascii: "\"") || Roster.separators.contains(byte) {
+            if byte <= UInt8(ascii: " ") || byte == UInt8(ascii: "\"") || RosterTable.separators.contains(byte) {
                 return false
             }
             if byte == UInt8(ascii: "@") { signs += 1 } else if signs > 0 { hasDomain = true }
@@ -129,7 +155,6 @@ struct RosterHeader {
             let given = cells[0][comma...].dropFirst().drop(while: \.isWhitespace)
             return [String(given), String(cells[0][..<comma])].filter { !$0.isEmpty }
         }
-        guard cells.count == 2 else { return cells }
-        return meanings[names[0]] == .familyName || meanings[names[1]] == .givenName ? cells.reversed() : cells
+        return cells.count == 2 && roles[names[0]] == .familyName ? cells.reversed() : cells
     }
 }

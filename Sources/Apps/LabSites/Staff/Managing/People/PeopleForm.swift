@@ -5,7 +5,6 @@ import Hummingbird
 import LabServer
 import LabViews
 import Storage
-import SystemIO
 
 /// The forms of the list of people.
 struct PeopleForm {
@@ -35,18 +34,6 @@ struct PeopleForm {
             return .seeOther(list(request.fields["show"].flatMap(PeoplePage.View.init)), notice: Change.matched)
         case .removeRoster: return try removeRoster()
         }
-    }
-
-    /// A file that is not a roster leaves the stored one in place.
-    func setRoster(_ upload: UploadedFile?) throws -> Response {
-        guard let upload else { throw SiteError(.badRequest, "Choose a file to upload.") }
-        let file = RosterFile(name: upload.name, bytes: upload.bytes, uploaded: request.now)
-        do {
-            try classes.replaceRoster(with: file, of: classID)
-        } catch let error as PlainError {
-            throw SiteError(.badRequest, error.message)
-        }
-        return .seeOther(path, notice: Change.roster)
     }
 
     private func add(named name: String, as role: Role) throws -> Person {

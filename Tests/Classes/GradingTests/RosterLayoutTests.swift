@@ -1,0 +1,53 @@
+import Grading
+import Testing
+
+@Suite("A roster's columns are recognised by the words of their titles")
+struct RosterLayoutTests {
+    /// Each has Learner A with the ID 101, and Learner B with 102.
+    private static let layouts: [String] = [
+        "Student Name,ID,Standing,Email Address\n\"A, Learner\",101,Probation,a@example.org\n\"B, Learner\",102,Good,",
+        "Term,CRN,Student Last Name,Student First Name,Student ID,Email\n"
+            + "Spring,7,A,Learner,101,a@example.org\nSpring,7,B,Learner,102,b@example.org",
+        "Familienname;Vorname;Matrikelnummer\r\nA;Learner;101\r\nB;Learner;102\r\n;;\r\nAnzahl: 2;;\r\n",
+        "Student Name,Student ID\nLearner A,101\nLearner B,102\nTotal enrolled: 120",
+        "ID,LastName,FirstName,Email\n101,A,Learner,a@example.org\n102,B,Learner,b@example.org\n2 students,,,",
+        "\u{FEFF}Name,SID\r\nLearner A,101\r\nLearner B,102\r\nTotal,2\r\n",
+        "UIN\tLAST_NAME\tFIRST_NAME\tMIDDLE_NAME\n101\tA\tLearner\tX\n102\tB\tLearner\t",
+        "Class list,,\nName:,Databases,\n,,\nNo.,Student #,Student's name\n1,101,Learner A\n2,102,Learner B",
+        "sep=;\nName;Vorname;Matrikel-Nr.\nA;Learner;101\nB;Learner;102",
+        "Name,Surname,Student No.\nLearner,A,101\nLearner,B,102",
+        "Name,First name,StudentID\nLearner A,Learner,101\nLearner B,Learner,102",
+        "Course Name,Advisor Name,Advisor Email,Name of Student,EMPLID\n"
+            + "Databases,Advisor Z,z@example.org,Learner A,101\nDatabases,Advisor Z,z@example.org,Learner B,102",
+        "Full name,Last,First,Section ID,User ID\nLearner X A,A,Learner,7,101\nLearner Y B,B,Learner,7,102",
+        ",Nom,Prénom,Numéro étudiant,\n,A,Learner,101,\n,Nom,Prénom,Numéro étudiant,\n,B,Learner,102,",
+        "\"Last\nname\", First  name ,ID,Quiz\nA,Learner,101,3\nB,Learner,102,4\nAverage,,,3.5",
+    ]
+
+    private func roster(_ text: String) throws -> Roster { try Roster(bytes: Array(text.utf8), name: "list.csv") }
+
+    @Test(arguments: layouts)
+    func readsThePeople(layout: String) throws {
+        let entries = try roster(layout).entries
+        #expect(entries.map(\.displayName) == ["Learner A", "Learner B"])
+        #expect(entries.map(\.identifiers.last) == ["101", "102"])
+        #expect(!entries.contains { $0.hasIdentifier("z@example.org") })
+    }
+
+    @Test("A person without an ID, or with a word of a summary in their address, is kept")
+    func keepsPeople() throws {
+        let entries = try roster("Email,Name\na@students.example.org,Learner A\n,Learner B").entries
+        #expect(entries.map(\.name) == ["Learner A", "Learner B"])
+    }
+
+    @Test(
+        "Names are never guessed",
+        arguments: [
+            "Kin,Called,Email\nA,Learner,a@example.org", "Term,Surname,Email\nSpring,A,a@example.org",
+            "Name,Student Name,ID\nDatabases,Learner A,101", "Student,Email\n101,a@example.org",
+            "First name,Last name,Last name,ID\nLearner,A,B,101",
+        ])
+    func refusesAmbiguousNames(layout: String) {
+        #expect(failure { try roster(layout) }.hasPrefix("Cannot tell which column of list.csv has the names."))
+    }
+}
