@@ -36,8 +36,10 @@ package struct Submission: Sendable, Hashable {
         var askDigests: [String: String]?
 
         private enum CodingKeys: String, CodingKey {
-            case format, version, header, name, otherAttempts, otherHelp, askDigests
+            case format, version, header, name, otherAttempts, otherHelp
             case edition = "lab"
+            // Keys are sorted, and a file must begin with `format`.
+            case askDigests = "questions"
         }
     }
 
