@@ -44,7 +44,9 @@ extension Session {
     private mutating func keepScore(_ score: StepScore, changingTo totals: (points: Int, passed: Int)) {
         let last = journal.lines.last?.record
         let added = max(totals.points, 0) - max(last?.points ?? 0, 0)
-        let points = score.points + min(max(added, -score.points), step.points - score.points)
+        let id = step.id
+        let limit = plan.lab.steps.first { $0.id == id }?.attainablePoints ?? step.points
+        let points = score.points + min(max(added, -score.points), limit - score.points)
         records[current].score.keep(points: points, passed: score.passed || totals.passed > last?.passed ?? 0)
     }
 

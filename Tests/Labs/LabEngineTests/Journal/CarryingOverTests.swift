@@ -52,6 +52,16 @@ struct CarryingOverTests {
         #expect(session.stepNumber == 2)
     }
 
+    @Test("A step that an earlier edition left without points keeps what its checks earned")
+    func stepWithOnlyComments() throws {
+        let text = "---\ntitle: A\n---\n## One\n```step\n# minutes: 3\n```\n```check points=5 \"Done\"\n1 == 1\n```\n"
+        let lab = try Sample.lab(text, origin: .release14)
+        var session = try Session(lab, identity: SessionIdentity(lab: lab.id, learner: "ann"))
+        session.type(.check)
+        let (header, lines) = foreign(session)
+        #expect(try Replay.session(lab, header: header, lines: lines).points == 5)
+    }
+
     @Test("A step whose inputs earn the same here is verified and resumes")
     func proven() throws {
         let (header, lines) = foreign(try recorded())
