@@ -1,3 +1,4 @@
+import Classroom
 import Grading
 import Testing
 
@@ -49,5 +50,14 @@ struct RosterLayoutTests {
         ])
     func refusesAmbiguousNames(layout: String) {
         #expect(failure { try roster(layout) }.hasPrefix("Cannot tell which column of list.csv has the names."))
+    }
+
+    @Test("A Moodle export with unknown titles that an earlier release stored keeps its people")
+    func storedExport() throws {
+        let file = RosterFile(
+            name: "list.csv", bytes: Array("ชื่อ,นามสกุล,อีเมล\nLearner,A,a@example.org".utf8), uploaded: 0)
+        let entries = try Roster(file).entries
+        #expect(entries.map(\.displayName) == ["Learner A"])
+        #expect(entries.map(\.identifiers) == [["a@example.org"]])
     }
 }

@@ -13,6 +13,8 @@ extension Roster {
     /// Longer cells are truncated. With a wrong separator, a whole line is one cell.
     static let maxCellBytes = 4 << 10
 
+    private static let uploadRemedy: String = "Upload it again, and choose the columns."
+
     /// Words of the rows that reports and spreadsheets add below a list.
     private static let summaryWords: Set<String> = [
         "total", "totals", "subtotal", "count", "average", "possible", "students", "enrolled", "records", "printed",
@@ -20,12 +22,12 @@ extension Roster {
     ]
 
     package init(_ file: RosterFile) throws(PlainError) {
-        try self.init(bytes: file.bytes, name: file.name)
+        try self.init(RosterTable(bytes: file.bytes, name: file.name).asStored) { _ in Self.uploadRemedy }
     }
 
     /// - Parameter name: The file's name in error messages.
     package init(bytes: [UInt8], name: String) throws(PlainError) {
-        try self.init(RosterTable(bytes: bytes, name: name)) { _ in "Upload it again, and choose the columns." }
+        try self.init(RosterTable(bytes: bytes, name: name)) { _ in Self.uploadRemedy }
     }
 
     /// - Parameter remedy: Says how to choose a column that was not recognised.
