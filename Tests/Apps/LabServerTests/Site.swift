@@ -168,20 +168,24 @@ struct Site {
         let context = SiteContext(
             source: ApplicationRequestContextSource(
                 channel: NIOAsyncTestingChannel(), logger: Logger(label: "test") { [log] _ in log }))
-        let response = try await responder.respond(to: Request(head: head, body: body), context: context)
-        let collector = Collector()
-        try await response.body.write(collector)
-        return Answer(
-            status: response.status.code, headers: response.headers, bytes: Array(buffer: collector.buffer))
+        return try await Answer(responder.respond(to: Request(head: head, body: body), context: context))
     }
 
-    private final class Collector: ResponseBodyWriter {
+    fileprivate final class Collector: ResponseBodyWriter {
         var buffer = ByteBuffer()
         func write(_ part: ByteBuffer) async throws { buffer.writeImmutableBuffer(part) }
         func finish(_ trailingHeaders: HTTPFields?) async throws {}
     }
 
     static let lab = SampleLab.shop
+}
+
+extension Site.Answer {
+    init(_ response: Response) async throws {
+        let collector = Site.Collector()
+        try await response.body.write(collector)
+        self.init(status: response.status.code, headers: response.headers, bytes: Array(buffer: collector.buffer))
+    }
 }
 
 extension Visitor {

@@ -13,4 +13,9 @@ package enum TestClock {
     package static func tick() {
         WallTime.frozen.withLock { $0? += 1 }
     }
+
+    /// Runs `body` at another time, which other tests and a server's threads do not see.
+    package static func at<Value>(_ time: Int64, _ body: () async throws -> Value) async rethrows -> Value {
+        try await WallTime.$ofTask.withValue(time, operation: body)
+    }
 }
