@@ -31,9 +31,8 @@ struct AssignmentOpening {
         if let refusal = access.refusal(toOpen: mode, isPractice: isPractice, now: WallTime.now()) {
             throw PlainError(refusal)
         }
-        let limiting = access.classesLimitingPractice(now: WallTime.now())
-        if mode == .demo || isPractice, !limiting.isEmpty, let person = try store.person(learner: learner) {
-            guard try classes.startPractice(of: lab, by: person, in: limiting, clock: WallTime.now()) else {
+        if mode == .demo || isPractice, access.isGradedHomework, let person = try store.person(learner: learner) {
+            guard try classes.startPractice(of: lab, by: person, with: access, clock: WallTime.now()) else {
                 throw PlainError(ClassStore.practiceRefusal)
             }
         }

@@ -41,6 +41,7 @@ extension ClassStore {
             }
             try saveRows("extension", \.extensions) { ["due": $0] }
             try saveRows("platform_due", \.platformDues) { ["due": $0] }
+            try saveRows("practice_start", \.practiceStarts) { ["started": $0] }
             try saveRows("exam_time", key: "exam", \.examTimes, columns: \.columns)
             try saveRows("exam_start", key: "exam", \.examStarts) { ["started": $0] }
             if new.labs != old.labs { try DataStore.adoptAttempts(where: "class.id = ?", id, db) }

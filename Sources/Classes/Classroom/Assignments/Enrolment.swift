@@ -17,6 +17,8 @@ package struct Enrolment: Sendable, Hashable, Codable {
     package let sitting: ExamSitting?
     /// Includes the person's exceptions and time limit.
     package let cutoffs: Cutoffs
+    /// See `Schedule.practiceStart(of:for:)`.
+    package let practiceStart: Int64?
     /// The mode of each of their attempts. It is only loaded if `isLimited`.
     package private(set) var startedModes: [Mode] = []
     private let limit: AttemptLimit?
@@ -34,6 +36,7 @@ package struct Enrolment: Sendable, Hashable, Codable {
         override = schedule.override(of: lab, for: person.id)
         sitting = scheduled.exams.first { $0.exam.id == assignment.exam }
         cutoffs = sitting?.cutoffs ?? schedule.cutoffs(of: lab, for: person.id)
+        practiceStart = schedule.practiceStart(of: lab, for: person.id)
         limit = schedule.attemptLimit(of: lab)
     }
 

@@ -32,8 +32,8 @@ package struct LabAccess: Sendable, Hashable, Codable {
     /// Whether written answers may be graded without a closing date, now or once the lab is assigned.
     private var isGradedWithoutEnd = false
 
-    /// See `classesLimitingPractice`, with the last second for which that holds.
-    private var practiceLimits: [ClassID: Int64] = [:]
+    /// The classes in which the lab is graded homework, with the last second in which the learner can earn points.
+    private(set) var homeworkCloses: [ClassID: Int64] = [:]
 
     /// Unrestricted access.
     package init() {}
@@ -68,7 +68,7 @@ package struct LabAccess: Sendable, Hashable, Codable {
             let closes: Int64 = min(
                 other.schedule.cutoffs(of: lab, for: person.id).closes ?? .max, other.labClass.ended ?? .max)
             if rules.isGraded, !rules.isExam, other.schedule.hasChosen(lab) {
-                practiceLimits[other.labClass.id] = closes
+                homeworkCloses[other.labClass.id] = closes
             }
             if !rules.hasHints { hintsWithheldUntil = max(hintsWithheldUntil, closes, withheld) }
             guard rules.isExam else { continue }
@@ -116,11 +116,11 @@ package struct LabAccess: Sendable, Hashable, Codable {
 
     package func offersSolutions(now: Int64) -> Bool { now > solutionsWithheldUntil ?? .min }
 
-    /// The classes in which the learner can still earn points. The demo and practice show the solutions for free, so
-    /// they need `ClassStore.startPractice`.
-    package func classesLimitingPractice(now: Int64) -> [ClassID] {
-        practiceLimits.filter { now <= $0.value }.keys.sorted()
-    }
+    /// The demo and practice show the solutions for free, so for graded homework they need `ClassStore.startPractice`.
+    package var isGradedHomework: Bool { !homeworkCloses.isEmpty }
+
+    /// Whether the learner can still earn points for it in some class.
+    package func isOpenHomework(now: Int64) -> Bool { homeworkCloses.values.contains { now <= $0 } }
 
     /// Unlike a solution, a model answer costs no points, so it is withheld for as long as copying it could earn some.
     package func offersModelAnswers(now: Int64) -> Bool { offersSolutions(now: now) && !isGradedWithoutEnd }

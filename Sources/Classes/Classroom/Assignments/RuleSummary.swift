@@ -47,5 +47,8 @@ package struct RuleSummary: Sendable {
         self.init(
             own.assignment, of: lab, cutoffs: own.cutoffs, solutionsWithheldUntil: access.solutionsWithheldUntil,
             dates: own.dates)
+        guard let start = own.practiceStart else { return }
+        let opened = "you opened the demo or practice on \(own.dates.text(start))"
+        rows.append(("Further points", "do not count, because \(opened)"))
     }
 }

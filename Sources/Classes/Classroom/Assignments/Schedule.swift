@@ -24,6 +24,8 @@ package struct Schedule: Sendable, Hashable {
     /// By person, the labs in which their own due date is from before 0.14.0. It leaves the closing date as it is, because
     /// a later one would change grades.
     private var fixedClosings: [PersonID: Set<String>] = [:]
+    /// By person and lab. See `practiceStart(of:for:)`.
+    package var practiceStarts: [PersonID: [String: Int64]] = [:]
     /// By person and column.
     package private(set) var overrides: [PersonID: [String: GradeOverride]] = [:]
     /// Nil if the class has never had a pack.
@@ -65,6 +67,14 @@ package struct Schedule: Sendable, Hashable {
         guard let rules = assignments[lab], let attempts = rules.maxAttempts else { return nil }
         let allowsSkipping = puzzles.contains(lab) && !rules.isExam
         return AttemptLimit(attempts: attempts, modes: rules.modes, allowsSkipping: allowsSkipping)
+    }
+
+    /// When a learner first opened the demo or practice of graded homework. What they earn afterwards does not count,
+    /// even under a later due date. Nil if they have not, or if an instructor has lifted that limit.
+    package func practiceStart(of lab: String, for person: PersonID) -> Int64? {
+        guard let start = practiceStarts[person]?[lab], let rules = assignments[lab], rules.isGraded, !rules.isExam
+        else { return nil }
+        return start >= gradedSince[lab] ?? .max ? start : nil
     }
 
     /// The rules that a new assignment starts with.
@@ -187,6 +197,7 @@ package struct Schedule: Sendable, Hashable {
                 try $0.decode(Int64.self, forColumn: "started")
             }
         }
+        practiceStarts = try byPersonAndLab("practice_start") { try $0.decode(Int64.self, forColumn: "started") }
         overrides = try byPersonAndLab("grade_override", GradeOverride.init)
     }
 }

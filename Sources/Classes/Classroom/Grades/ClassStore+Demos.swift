@@ -21,16 +21,11 @@ extension ClassStore {
     package func demoViews(in classID: ClassID, people: [PersonID]?) throws(StoreError) -> [PersonID: [String:
         Int64]]
     {
-        try times(
-            in: "SELECT person, lab, watched FROM member JOIN demo_view USING (person)", of: classID, people: people)
-    }
-
-    /// - Parameter source: A query for a person, a lab and a time, from tables with the column `class`.
-    func times(in source: String, of classID: ClassID, people: [PersonID]?) throws(StoreError) -> [PersonID: [String:
-        Int64]]
-    {
         try progress.read { db in
-            let query = "\(source) WHERE class = ? AND \(db.dialect.isAmong("person", people))"
+            let query = """
+                SELECT person, lab, watched FROM member JOIN demo_view USING (person)
+                WHERE class = ? AND \(db.dialect.isAmong("person", people))
+                """
             var views: [PersonID: [String: Int64]] = [:]
             for row in try Row.fetchAll(db, sql: query, arguments: [classID]) {
                 let (person, lab): (PersonID, String) = (try row.decode(atIndex: 0), try row.decode(atIndex: 1))

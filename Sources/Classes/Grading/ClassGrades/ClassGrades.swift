@@ -40,6 +40,16 @@ package struct ClassGrades: Sendable {
             && labGrades(of: lab).contains { $0.answers.contains { $0.grade != nil } }
     }
 
+    /// Whether having opened the demo or practice costs the learner points, or keeps them from earning more.
+    package func isLimitedByPractice(_ row: Row, in lab: String) -> Bool {
+        let person: PersonID = row.member.person.id
+        let grade: LabGrade? = row.grades[lab]
+        guard schedule.practiceStart(of: lab, for: person) != nil, grade?.override == nil else { return false }
+        let hasAllPoints: Bool = grade?.work.map { $0.points == $0.maxPoints } ?? false
+        let isOpen: Bool = now <= schedule.cutoffs(of: lab, for: person).closes ?? .max
+        return !hasAllPoints && (isOpen || grade?.capCause == .practice)
+    }
+
     /// All grades of a lab, which may be part of an exam.
     package func labGrades(of lab: String) -> [LabGrade] {
         rows.compactMap { $0.grades[schedule.column(of: lab)]?.grade(ofLab: lab) }

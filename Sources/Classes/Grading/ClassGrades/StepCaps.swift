@@ -27,7 +27,8 @@ struct StepCaps {
 
     /// Nil if no attempt at the lab is limited.
     init?(_ part: StoredWork.Part, of lab: String, in schedule: Schedule, rules: CourseRules) throws(StoreError) {
-        guard part.attempts.count > 1 || part.practiceStart != nil || part.attempts.contains(where: \.capsOthers),
+        practiceStart = part.attempts.first.flatMap { schedule.practiceStart(of: lab, for: $0.person) }
+        guard part.attempts.count > 1 || practiceStart != nil || part.attempts.contains(where: \.capsOthers),
             let assignment = schedule.assignments[lab]
         else { return nil }
         let since = schedule.gradedSince[lab] ?? .max
@@ -37,7 +38,6 @@ struct StepCaps {
         self.rules = rules
         gradedSince = since
         isExam = assignment.isExam
-        practiceStart = part.practiceStart.flatMap { $0 >= since && !assignment.isExam ? $0 : nil }
         helped = recent.count > 1 ? recent.filter { $0.isGradedWork && $0.status.hasDeductions } : []
         guard practiceStart != nil || !helped.isEmpty || recent.contains(where: \.capsOthers) else { return nil }
         try addCapsOfGivingUp(in: recent)

@@ -10,8 +10,6 @@ package struct StoredWork: Sendable {
         var attempts: [MemberAttempt] = []
         var uploads: [Upload] = []
         var demoOpened: Int64?
-        /// See `ClassStore.startPractice`.
-        var practiceStart: Int64?
     }
 
     /// Each lab's are oldest first.
@@ -70,9 +68,6 @@ package struct StoredWork: Sendable {
         }
         for (person, views) in try classes.demoViews(in: classID, people: people) {
             for (lab, time) in views { parts[person]?[lab]?.demoOpened = time }
-        }
-        for (person, starts) in try classes.practiceStarts(in: classID, people: people) {
-            for (lab, time) in starts { parts[person]?[lab]?.practiceStart = time }
         }
     }
 

@@ -10,6 +10,10 @@ struct SeenSolutions {
 
     mutating func add(_ event: Event, of learner: Int, in lab: Int) { log.append((event, learner, lab)) }
 
+    mutating func forgetPractice(of learner: Int, in lab: Int) {
+        log.removeAll { $0.event == .practised && $0.learner == learner && $0.lab == lab }
+    }
+
     mutating func merge(_ source: Int, into target: Int) {
         for index in log.indices where log[index].learner == source { log[index].learner = target }
     }

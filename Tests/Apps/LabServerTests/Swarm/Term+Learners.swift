@@ -81,8 +81,7 @@ extension Term {
         guard let (person, access) = try access(of: learner, to: lab),
             access.refusal(toOpen: .lab, isPractice: true, now: now) == nil,
             try classes.startPractice(
-                of: labs.edition(of: Self.labIDs[lab]).lab, by: person, in: access.classesLimitingPractice(now: now),
-                clock: now)
+                of: labs.edition(of: Self.labIDs[lab]).lab, by: person, with: access, clock: now)
         else { return }
         solutions.add(.practised, of: learner, in: lab)
     }

@@ -49,6 +49,11 @@ extension Term {
         case .override(let learner, let lab, let points):
             return try await changeGrade(of: learner, in: lab, ["do": "set", "points": "\(points)"])
         case .removeOverride(let learner, let lab): return try await changeGrade(of: learner, in: lab, ["do": "clear"])
+        case .liftLimit(let learner, let lab):
+            solutions.forgetPractice(of: learner, in: lab)
+            return try await submit(["do": "lift"], about: learner, lab: lab) {
+                try GradeForm(target: GradeRequest($0)).perform()
+            }
         case .gradeAnswers(let learner, let lab): try gradeAnswers(of: learner, in: lab)
         case .merge: return try await merge()
         case .regrade(let lab): return try regrade(lab)

@@ -34,6 +34,7 @@ enum TermAction: Hashable, Sendable {
     case excuse(learner: Int, lab: Int)
     case override(learner: Int, lab: Int, points: Int)
     case removeOverride(learner: Int, lab: Int)
+    case liftLimit(learner: Int, lab: Int)
     case gradeAnswers(learner: Int, lab: Int)
     case merge
     case regrade(lab: Int)
@@ -62,7 +63,7 @@ enum TermAction: Hashable, Sendable {
             (nil, lab)
         case .extend(let learner, let lab, _), .removeExtension(let learner, let lab), .excuse(let learner, let lab),
             .override(let learner, let lab, _), .removeOverride(let learner, let lab),
-            .gradeAnswers(let learner, let lab):
+            .liftLimit(let learner, let lab), .gradeAnswers(let learner, let lab):
             (learner, lab)
         case .allow(let learner, _): (learner, nil)
         default: nil
@@ -129,7 +130,7 @@ struct ScriptGenerator {
             (.allow(learner: learner, extraDays: pick([0, 2])), 1), (.excuse(learner: learner, lab: lab), 1),
             (.override(learner: learner, lab: lab, points: pick([0, 7])), 1),
             (.removeOverride(learner: learner, lab: lab), 1), (.gradeAnswers(learner: learner, lab: lab), 2),
-            (.merge, 1), (.end, 1), (.reopen, 3),
+            (.liftLimit(learner: learner, lab: lab), 1), (.merge, 1), (.end, 1), (.reopen, 3),
         ]
     }
 

@@ -69,11 +69,10 @@ struct AssignmentMiddleware: RouterMiddleware {
 
     private func startPractice(of id: String, _ context: Context, now: Int64) async throws {
         let visitor = try context.visitor
-        let classIDs = visitor.access.classesLimitingPractice(now: now)
-        guard !classIDs.isEmpty else { return }
+        guard visitor.access.isGradedHomework else { return }
         let isOpen = try await routes.services.query(for: visitor.person.learner) { classes in
             let lab = try routes.labs.including(context.packs).edition(of: id).lab
-            return try classes.startPractice(of: lab, by: visitor.person, in: classIDs, clock: now)
+            return try classes.startPractice(of: lab, by: visitor.person, with: visitor.access, clock: now)
         }
         guard isOpen else { throw SiteError(.forbidden, ClassStore.practiceRefusal) }
     }

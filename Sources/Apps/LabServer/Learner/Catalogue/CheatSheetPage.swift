@@ -52,7 +52,7 @@ struct CheatSheetPage {
         let locks = try? ClassStore(overview.provider.store).examLocks(on: lab.id, in: overview.provider.library)
         access.locks = (locks ?? []).binding(visitor.person, memberships: classes.map(\.membership))
         if access.hasExam(now: now) { return "This lab is in an exam, so its summary is not available yet." }
-        let isOpen = access.offersSolutions(now: now) && access.classesLimitingPractice(now: now).isEmpty
+        let isOpen = access.offersSolutions(now: now) && !access.isOpenHomework(now: now)
         guard !lab.isDone, !isOpen else { return nil }
         return "The summary appears when you finish this lab, or when its solutions are released."
     }

@@ -27,7 +27,6 @@ struct CaseOffer {
             return SiteFrame.panel(
                 "Other cases", "<p>You can practise the other cases of this lab once its solutions are released.</p>")
         }
-        let isLimited = !access.classesLimitingPractice(now: now).isEmpty
         let canPractise: Bool = access.refusal(toOpen: address.mode, isPractice: true, now: now) == nil
         return """
             <section id="cases" class="panel card">
@@ -35,7 +34,7 @@ struct CaseOffer {
                 <p class="kicker">\(session.isFinished ? "Your case" : "Practice")</p>
                 <h2>\(session.isFinished ? prose.inline(own.title) : "Find the cause, or skip this case")</h2>
                 <p class="dim">This lab has \(session.plan.lab.cases.count) cases with the same symptom. Practice is not graded,
-                and does not replace a graded attempt.\(if: isLimited, " \(ClassStore.practiceWarning)")</p>
+                and does not replace a graded attempt.\(if: access.isGradedHomework, " \(ClassStore.practiceWarning)")</p>
               </div>
               \(if: canPractise, form(after: own))
             </section>

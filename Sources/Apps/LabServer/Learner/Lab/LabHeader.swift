@@ -117,6 +117,9 @@ struct LabHeader {
         {
             return ("\(remark)", "tag warn")
         }
+        if enrolment.practiceStart != nil, now <= enrolment.cutoffs.closes ?? .max, !page.live.session.isFinished {
+            return ("After practice: further points do not count", "tag warn")
+        }
         guard let due = enrolment.cutoffs.due else {
             return enrolment.assignment.isGraded ? nil : ("Not graded", "facts")
         }

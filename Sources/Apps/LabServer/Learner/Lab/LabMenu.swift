@@ -14,7 +14,7 @@ struct LabMenu {
     private static let maxPuzzleAttempts = 10
 
     private var session: Session { page.live.session }
-    private var isPracticeLimited: Bool { !page.visitor.access.classesLimitingPractice(now: WallTime.now()).isEmpty }
+    private var isPracticeLimited: Bool { page.visitor.access.isGradedHomework }
 
     func markup() -> Markup {
         """

@@ -5,10 +5,10 @@ import Hummingbird
 import LabServer
 import Storage
 
-/// Overrides a grade, excuses a learner, or accepts work that does not count by itself.
+/// Overrides a grade, excuses a learner, accepts work that does not count by itself, or lifts a limit.
 struct GradeForm {
     enum Action: String, CaseIterable {
-        case set, excuse, clear, accept, exclude, minutes, link, window, retake
+        case set, excuse, clear, accept, exclude, lift, minutes, link, window, retake
     }
 
     let target: GradeRequest
@@ -28,6 +28,7 @@ struct GradeForm {
         case .clear: if target.grade?.override != nil { try save(nil) }
         case .accept: preview = try setAccepted(true)
         case .exclude: preview = try setAccepted(false)
+        case .lift: preview = try liftLimit()
         case .minutes: preview = try ExamTimeForm(target).addMinutes()
         case .link: return try ExamTimeForm(target).issueLink()
         case .window: preview = try ExamTimeForm(target).setWindow()
@@ -56,6 +57,13 @@ struct GradeForm {
             throw SiteError(.contentTooLarge, "The reason is longer than \(GradeOverride.maxReasonBytes) bytes.")
         }
         return text
+    }
+
+    private func liftLimit() throws -> Response? {
+        var change = try RuleChange(request)
+        change.people = [target.person.id]
+        change.schedule.practiceStarts[target.person.id]?[target.lab] = nil
+        return try change.save(reason: "Limit after the demo or practice lifted", from: target.path, on: .gradebook)
     }
 
     private func setAccepted(_ isAccepted: Bool) throws -> Response? {

@@ -37,7 +37,7 @@ struct GradePage {
                   \(if: hasUnreleasedPoints, unreleased)\(platformRows)
                   <p class="buttons">\(links)</p>
                 </section>
-                \(otherWork)\(details.timeline == nil ? history : nil)
+                \(limit)\(otherWork)\(details.timeline == nil ? history : nil)
               </div>
               \(if: request.labClass.ended == nil, "<div class=\"stack forms\">\((try? ExamTimeForm(target))?.markup)\(if: canChange, form)</div>")
             </div>
@@ -93,6 +93,18 @@ struct GradePage {
                 "Written answer \(question.id)\(best.contains(answer.key) || !answer.hasPoints ? "" : " of another attempt")"
             return "<a class=\"button\" href=\"\(url: request.path(of: answer, to: question))\">\(title)</a>"
         }
+    }
+
+    private var limit: Markup? {
+        guard let start = target.schedule.practiceStart(of: target.lab, for: person.id) else { return nil }
+        let form: Markup = """
+            <form class="buttons" method="post" action="\(url: target.path)">\(Decision.previewField)\(Markup.submit(Action.lift, "Lift the limit"))</form>
+            """
+        let content: Markup = """
+            <p>They opened the demo or practice on \(request.dates.text(start)), and could see the solutions. Points
+              that they earn after that do not count.</p>\(if: canChange, form)
+            """
+        return .box("Limited by practice", id: "limit", content)
     }
 
     private var otherWork: Markup? {

@@ -11,6 +11,8 @@ struct GradeCell {
     let lab: ClassGrades.Column
     let hasExtension: Bool
     let isMissed: Bool
+    /// See `ClassGrades.isLimitedByPractice`.
+    let isLimited: Bool
     let address: ClassAddress
 
     var markup: Markup {
@@ -35,6 +37,7 @@ struct GradeCell {
     private var notes: [Markup] {
         var notes: [Markup] = hasExtension ? ["<span>extension</span>"] : []
         if isMissed { notes.append("<span>missed</span>") }
+        if isLimited { notes.append("<a href=\"\(url: path)#limit\">limited by practice</a>") }
         guard let grade else { return notes }
         if grade.states.contains(where: { if case .differs = $0 { true } else { false } }) {
             notes.insert("<a class=\"error\" href=\"\(url: address.path("verify"))\">replay differs</a>", at: 0)

@@ -108,7 +108,8 @@ struct GradebookPage {
                 && grades.schedule.deadline(of: lab.id, for: person.id) ?? .min > lab.deadline ?? .max
             return GradeCell(
                 grade: row.grades[lab.id], person: person.id, lab: lab, hasExtension: hasExtension,
-                isMissed: missed.contains(lab.id), address: address
+                isMissed: missed.contains(lab.id), isLimited: grades.isLimitedByPractice(row, in: lab.id),
+                address: address
             ).markup
         }
         let name: Markup =

@@ -2,6 +2,7 @@ import Classroom
 import Hummingbird
 import LabServer
 import Storage
+import Wording
 
 /// A change of a class's rules. If it alters grades or exposes an exam, a page asks before it is saved.
 struct RuleChange {
@@ -35,7 +36,7 @@ struct RuleChange {
         let exams = ExamChanges(request: request, old: old, new: schedule)
         let decision = Decision(
             request: request, reason: reason, path: path, tab: tab, back: back, people: people, question: question,
-            warnings: try warnings + exams.warnings + exams.checkOtherClasses())
+            warnings: try warnings + practiceWarnings(in: schedule) + exams.warnings + exams.checkOtherClasses())
         return try decision.make {
             if schedule != old { try request.classes.save(schedule, replacing: old) }
             try request.classes.add(
@@ -49,6 +50,25 @@ struct RuleChange {
             for (person, times) in schedule.examTimes where times != old.examTimes[person] {
                 guard stored.examTimes[person] == old.examTimes[person] else { throw StaleForm() }
             }
+        }
+    }
+
+    /// Names the learners who get more time for a lab, but have seen its solutions.
+    private func practiceWarnings(in new: Schedule) throws -> [String] {
+        var limited: [String: Set<PersonID>] = [:]
+        for (person, starts) in new.practiceStarts {
+            for lab in starts.keys where new.practiceStart(of: lab, for: person) != nil {
+                let before: Int64 = old.cutoffs(of: lab, for: person).closes ?? .max
+                let after: Int64 = new.cutoffs(of: lab, for: person).closes ?? .max
+                if after > max(before, request.now) { limited[lab, default: []].insert(person) }
+            }
+        }
+        guard !limited.isEmpty else { return [] }
+        let members: [Person] = try request.classes.members(of: request.labClass.id).labelledPeople
+        return limited.sorted { $0.key < $1.key }.map { lab, people in
+            let names: String = listed(members.filter { people.contains($0.id) }.map(\.name))
+            return "\(names) opened the demo or practice of \u{201C}\(request.catalogue.title(ofLab: lab))\u{201D}, "
+                + "so further points do not count for them. To lift that limit, click their grade in the gradebook."
         }
     }
 }
