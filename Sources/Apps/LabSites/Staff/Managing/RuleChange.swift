@@ -1,5 +1,6 @@
 import Classroom
 import Hummingbird
+import LabHosting
 import LabServer
 import Storage
 import Wording
