@@ -41,6 +41,37 @@ struct MissedWorkTests {
         return table.rows.dropFirst(2).map { "\($0[0])=\($0[3])" }
     }
 
+    /// The cells of a file for Moodle, for an export in which Bo has this grade. The file counts as downloaded.
+    private func downloadForMoodle(_ grade: String) throws -> [String] {
+        let export = "First name,Last name,Email address,Assignment: t/base (Real)\nBo,,bo@example.org,\(grade)"
+        let roster = try Roster(bytes: Array(export.utf8), name: "export.csv")
+        let plan = try ClassImport(grades(), roster: roster, of: classID, in: classes).plan
+        try classes.recordExport(of: plan.written, in: classID)
+        return try plan.table().rows.dropFirst().compactMap(\.last)
+    }
+
+    /// An export from before the first import has no grade.
+    @Test(arguments: [("0.00", ""), ("-", ""), ("2.00", "2.00")] as [(String, String)], [true, false])
+    func theNextFileTakesBackTheZero(cell: (exported: String, written: String), isExcused: Bool) throws {
+        let bo = try add("Bo")
+        #expect(try downloadForMoodle("-") == ["0"])
+        if isExcused {
+            try classes.setOverride(GradeOverride(share: nil, reason: "Ill"), of: "t/base", for: bo, in: classID)
+        } else {
+            try classes.setExtension(Self.tuesday + 86_400, of: "t/base", for: bo, in: classID)
+        }
+        for _ in 1...2 { #expect(try downloadForMoodle(cell.exported) == [cell.written]) }
+    }
+
+    @Test(arguments: [true, false])
+    func endingTheClassClosesALabThatHasOpened(hasOpened: Bool) throws {
+        try add("Bo")
+        let ended: Int64 = Self.tuesday - 60
+        try classes.changeSchedule(of: classID) { $0.assignments["t/base"]?.opens = hasOpened ? ended : ended + 1 }
+        try classes.setEnded(ended, of: classID)
+        #expect(try imported(["Bo,2,A,"]) == (hasOpened ? ["Bo=0"] : []))
+    }
+
     @Test func onlyAMatchedMemberWhoseOwnDateHasPassedGetsZero() throws {
         try add("Bo")
         try add("Graded")

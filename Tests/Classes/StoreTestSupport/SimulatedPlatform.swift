@@ -13,7 +13,7 @@ package final class SimulatedPlatform: Sendable {
     }
 
     package struct Grade: Sendable {
-        /// The grade before Moodle's multiplier and override. Nil if the learner is excused.
+        /// The grade before Moodle's multiplier and override. Nil if it is cleared, or the learner is excused.
         package var percent: Double?
         /// The score that the result service reports. Canvas changes it even if it keeps the grade.
         package var result: Double?
@@ -83,7 +83,9 @@ package final class SimulatedPlatform: Sendable {
         return try classes.register(settings, clock: 0).id
     }
 
-    package func lineItem(_ number: Int) -> String { "\(origin)/items/\(number)\(query)" }
+    package func lineItem(_ number: Int) -> String {
+        "\(origin)\(product == .openEdX ? "/lti-ags" : "")/items/\(number)\(query)"
+    }
 
     /// The grade that the platform's gradebook shows.
     package func percent(of subject: String, in item: Int = 0) -> Double? {
@@ -123,7 +125,7 @@ package final class SimulatedPlatform: Sendable {
 
     private func answer(_ request: Request, _ state: inout State) -> HTTPClient.Response {
         let url: URLComponents = URLComponents(string: request.url) ?? URLComponents()
-        let path: [Substring] = url.path.split(separator: "/")
+        let path: [Substring] = url.path.split(separator: "/").filter { $0 != "lti-ags" }
         let parameter: (String) -> String? = { name in url.queryItems?.first { $0.name == name }?.value }
         if path == ["token"] { return token(for: request, &state) }
         let bearer = String((request.headers["Authorization"] ?? "").dropFirst("Bearer ".count))
@@ -149,6 +151,7 @@ package final class SimulatedPlatform: Sendable {
                 let (item, subject) = (key.prefix { $0 != " " }, String(key.drop { $0 != " " }.dropFirst()))
                 guard item == path[1], product == .openEdX || subject == parameter("user_id") else { return nil }
                 let shown: Double? = state.overrides[subject] ?? grade.result.map { $0 * state.multiplier }
+                guard shown != nil || product != .openEdX else { return nil }
                 return [
                     "userId": .string(subject), "resultScore": shown.map(JSON.number) ?? .null,
                     "resultMaximum": .number(100),
@@ -193,11 +196,15 @@ package final class SimulatedPlatform: Sendable {
         }
         let canvasError: (Int, String) -> HTTPClient.Response = { Self.reply($0, ["errors": ["message": .string($1)]]) }
         guard request.headers["Content-Type"] == "application/vnd.ims.lis.v1.score+json",
-            score["gradingProgress"] == "FullyGraded", let timestamp = seconds(score["timestamp"]),
-            let given = score["scoreGiven"].number, let maximum = score["scoreMaximum"].number
+            let timestamp = seconds(score["timestamp"])
         else { return Self.reply(400) }
+        var percent: Double?
+        if let given = score["scoreGiven"].number {
+            guard let maximum = score["scoreMaximum"].number, maximum > 0 else { return Self.reply(400) }
+            if score["gradingProgress"] == "FullyGraded" { percent = (given / maximum * 10_000).rounded() / 100 }
+        }
         guard state.lineItems[item] != nil else { return Self.reply(404) }
-        let (key, percent) = ("\(item) \(score["userId"].string ?? "")", (given / maximum * 10_000).rounded() / 100)
+        let key = "\(item) \(score["userId"].string ?? "")"
         let old: Grade? = state.grades[key]
         if let old, timestamp < old.timestamp || (timestamp == old.timestamp && product != .canvas) {
             switch product {
@@ -207,20 +214,24 @@ package final class SimulatedPlatform: Sendable {
             }
         }
         var grade = Grade(percent: percent, result: percent, timestamp: timestamp, submissions: old?.submissions ?? 0)
+        // Without points, Open edX only clears the result.
+        if product == .openEdX, percent == nil { grade.percent = old?.percent }
         if product == .canvas {
             let options: JSON = score["https://canvas.instructure.com/lti/submission"]
             if seconds(score["submission"]["submittedAt"]) ?? 0 > state.now + 60 {
                 return canvasError(400, "Provided submitted_at timestamp is in the future")
             }
             grade.submitted = old?.submitted
-            if options["new_submission"] != false {
+            if options["new_submission"] != false, score["activityProgress"] != "Initialized" {
                 grade.submissions += 1
                 grade.submitted = seconds(score["submission"]["submittedAt"]) ?? state.now
             }
             guard grade.submissions <= state.attemptLimit else {
                 return canvasError(422, "The maximum number of allowed attempts has been reached")
             }
-            if let kept = old?.percent, options["prioritize_non_tool_grade"] == true { grade.percent = kept }
+            if let kept = old?.percent, percent != nil, options["prioritize_non_tool_grade"] == true {
+                grade.percent = kept
+            }
         }
         state.grades[key] = grade
         return Self.reply(200)

@@ -182,7 +182,7 @@ def test_missed_work_is_zero_unless_it_may_be_in_a_second_account(server, instru
 
     Player(server.port).join(server, "Ann Lee", listed="lost-link").type(*SOLVE)
     assert "<span>missed</span>" not in instructor.get(f"{CLASS}/gradebook")
-    assert "Lee, Ann" not in instructor.get(f"{CLASS}/grades.csv")
+    assert instructor.exported() == ""
 
 
 def sit(exam, player, *lines):

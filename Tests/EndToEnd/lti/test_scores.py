@@ -1,7 +1,9 @@
 """Which scores reach the platform's gradebook."""
 
+import re
 from datetime import UTC, datetime, timedelta
 
+import pytest
 from support.waiting import eventually
 
 from .lms import Canvas, Moodle, names
@@ -86,6 +88,22 @@ def test_excuse_in_canvas(world):
     assert lesson.column.results[learner.user.id].is_excused
     lesson.instructor.press("replace-all")
     lesson.wait_for_grade(learner, 50)
+
+
+@pytest.mark.slow
+def test_excuse_in_shardlab(world, kind):
+    """An excuse clears the score, which returns when the excuse is removed."""
+    lesson = Class(world, kind())
+    learner = lesson.learner()
+    learner.solve_steps()
+    lesson.wait_for_grade(learner, 25)
+    gradebook = lesson.instructor.get(f"{lesson.instructor.path}/gradebook").source
+    path = re.search(f'href="([^"]*/grades/{LAB})"', gradebook)[1]
+    lesson.instructor.post(path, do="excuse", reason="Ill")
+    eventually(lambda: lesson.column.grade(learner.user) is None, "the cleared grade")
+    lesson.instructor.wait_for_text("no grade")
+    lesson.instructor.post(path, do="clear")
+    lesson.wait_for_grade(learner, 25)
 
 
 def test_late_policy_in_canvas(world):

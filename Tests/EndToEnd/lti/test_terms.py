@@ -62,9 +62,12 @@ def test_due_dates(world):
     Visitor(lesson.platform, lesson.course.add_item({"title": LAB, "custom": lesson.link.custom}), excepted)
     undated = lesson.course.enrol("Learner 03")
     lesson.column.own_dues[undated.id] = None
-    for learner, grade in ((late, 0), (punctual, 25), (Visitor(lesson.platform, lesson.link, undated), 25)):
+    late.solve_steps()
+    for learner in (punctual, Visitor(lesson.platform, lesson.link, undated)):
         learner.solve_steps()
-        lesson.wait_for_grade(learner, grade)
+        lesson.wait_for_grade(learner, 25)
+    lesson.instructor.wait_until_idle()
+    assert lesson.column.grade(late.user) is None, "A date from before the class existed gave a grade."
 
 
 def test_regrade(world, browser, screenshot):

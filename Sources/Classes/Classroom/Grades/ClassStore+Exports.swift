@@ -5,8 +5,10 @@ package import Storage
 package struct ExportedGrade: Sendable, Hashable, Codable {
     package let person: PersonID
     package let lab: String
+    /// Empty if the file clears the cell.
     package let written: String
-    /// What the class's roster has in that cell. It is forgotten when another roster is uploaded.
+    /// What the class's roster has in that cell, or else the grade that is cleared. It is forgotten when another roster
+    /// is uploaded.
     package let replaced: String?
 
     package init(person: PersonID, lab: String, written: String, replaced: String?) {

@@ -16,7 +16,7 @@ package struct Regrade: Sendable {
 /// What the gradebook shows for a learner and a lab.
 package struct GradeToSend: Sendable {
     package let points: Double
-    /// Zero if the learner is excused, or their work cannot be graded. The platform then keeps what it has.
+    /// Zero if the work cannot be graded. The platform then keeps what it has.
     package let maxPoints: Double
     /// The time of submission that the platform is told, in seconds since 1970.
     package let reached: Int64?
@@ -60,7 +60,7 @@ extension ClassStore {
     /// They are dropped then, and the regrade stays due.
     ///
     /// - Parameters:
-    ///   - grades: By person and lab.
+    ///   - grades: By person and lab. A queued score that has no grade here is taken back.
     ///   - nextChange: When one of them may next change without any input, because its work is due.
     package func queue(
         _ grades: [PersonID: [String: GradeToSend]], for regrade: Regrade, schedule: Schedule, nextChange: Int64?,

@@ -39,18 +39,20 @@ extension ClassStore {
         if state == .refused, refusals < Self.maxRefusals {
             delay = Backoff.seconds(after: refusals + 11, limit: 86_400)
         }
+        // An empty score needs no request if the platform never got a score from us.
+        let wasSent: Bool = score.wasSent || score.score != .empty
         let values: StatementArguments = [
             "item": score.lineItem, "subject": score.subject, "stamp": score.stamp, "next": stamp,
             "state": state.rawValue, "problem": problem, "due": delay.map { now + $0 }, "failures": failures,
             "offered": QueuedScore.entry(score.points, of: score.maxPoints), "lab": score.lab, "now": now,
-            "points": score.points, "max": score.maxPoints, "shown": shown,
+            "points": score.points, "max": score.maxPoints, "shown": shown, "sent": wasSent,
         ]
         let isRepeated: Bool =
             state == .sent
             ? score.isConfirmed && !score.needsReadBack : state == score.state && problem == score.problem
         let row = "line_item = :item AND subject = :subject"
         let confirm = """
-            UPDATE score SET was_sent = TRUE, shown = :shown WHERE \(row);
+            UPDATE score SET was_sent = :sent, shown = :shown WHERE \(row);
             UPDATE score SET offered = :offered, replaces = FALSE WHERE \(row) AND stamp = :stamp
             """
         let update = """

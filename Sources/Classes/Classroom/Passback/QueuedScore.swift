@@ -9,7 +9,7 @@ package enum ScoreState: String, Sendable, CaseIterable {
     case refused
     /// The platform has a grade that we did not send, and keeps it.
     case kept
-    /// Its learner has left, is excused or is staff now, or its column is gone.
+    /// Its learner has left or is staff now, or its column is gone.
     case suspended
 }
 
@@ -43,6 +43,7 @@ package struct QueuedScore: Sendable {
     /// The number of consecutive attempts that ended in the current state.
     package let failures: Int
 
+    /// `Score.empty` takes back an earlier score.
     package var score: Score { Score(points, of: maxPoints) }
 
     /// The platform has accepted this exact score before.
@@ -55,6 +56,11 @@ package struct QueuedScore: Sendable {
         SELECT score.*, url, lab, scopes FROM score CROSS JOIN line_item CROSS JOIN platform_service
         WHERE line_item.id = score.line_item AND platform_service.class = score.class
         """
+
+    /// Such as "3 of 25" or "no grade".
+    package static func text(_ points: Double, of maxPoints: Double) -> String {
+        Score(points, of: maxPoints) == .empty ? "no grade" : "\(Points.text(points)) of \(Points.text(maxPoints))"
+    }
 
     /// An entry of the column `offered`.
     static func entry(_ points: Double, of maxPoints: Double) -> String {

@@ -12,12 +12,31 @@ struct ScoreUpdate {
         let points: Double
         let maxPoints: Double
         let state: ScoreState
+
+        /// Whether the platform may show a zero from us, or has yet to get the score that clears it.
+        var isOwnZero: Bool { points == 0 && state != .kept && state != .suspended }
+    }
+
+    private struct Column {
+        let lineItem: Int64
+        let lab: String
+        let isGraded: Bool
+        /// Open edX accepts an empty score, but keeps the last grade.
+        let canBeCleared: Bool
+
+        init(_ row: Row, in schedule: Schedule) throws {
+            let id: String = try row.decode(forColumn: "lab")
+            lineItem = try row.decode(forColumn: "id")
+            lab = id
+            isGraded = schedule.hasGradedColumn(id)
+            canBeCleared = try !row.decode(String.self, forColumn: "url").contains("/lti-ags/")
+        }
     }
 
     private let key: Key
     private let person: PersonID
-    /// Nil if the score must not be sent after all: its learner has left, is excused or is staff now, its column is
-    /// gone, or its class has ended.
+    /// Nil if the score must not be sent after all: its learner has left or is staff now, its column is gone, or its
+    /// class has ended.
     private let grade: GradeToSend?
 
     static func all(
@@ -32,12 +51,9 @@ struct ScoreUpdate {
                 points: try row.decode(atIndex: 2), maxPoints: try row.decode(atIndex: 3),
                 state: ScoreState(rawValue: try row.decode(atIndex: 4)) ?? .waiting)
         }
-        let items: [(id: Int64, lab: String)] = try rows(
-            "SELECT id, lab FROM line_item WHERE class = ? AND NOT is_deleted"
-        )
-        .map { (try $0.decode(atIndex: 0), try $0.decode(atIndex: 1)) }.filter {
-            schedule.hasGradedColumn($0.lab) && schedule.labClass.ended == nil
-        }
+        let items = "SELECT id, lab, url FROM line_item WHERE class = ? AND NOT is_deleted"
+        let columns: [Column] =
+            schedule.labClass.ended == nil ? try rows(items).map { try Column($0, in: schedule) } : []
         let learners = """
             SELECT person, subject FROM platform_member JOIN member USING (class, person)
                 LEFT JOIN roster_entry USING (class, person)
@@ -46,13 +62,18 @@ struct ScoreUpdate {
         var updates: [ScoreUpdate] = []
         for row in try rows(learners) {
             let (person, subject): (PersonID, String) = (try row.decode(atIndex: 0), try row.decode(atIndex: 1))
-            for item in items {
-                if let override = schedule.overrides[person]?[item.lab], override.share == nil { continue }
-                let key = Key(lineItem: item.id, subject: subject)
+            for column in columns {
+                let key = Key(lineItem: column.lineItem, subject: subject)
+                let isExcused: Bool = schedule.overrides[person]?[column.lab].map { $0.share == nil } ?? false
+                if isExcused, !column.canBeCleared { continue }
+                // A lab that is no longer graded loses its zeros, but keeps the points that were earned in it.
+                guard column.isGraded || queued[key]?.isOwnZero == true else { continue }
                 let old: Queued? = queued.removeValue(forKey: key)
-                // If no work counts any more, the platform must not keep the points.
-                let withdrawn: GradeToSend? = old.map { GradeToSend(points: 0, maxPoints: $0.maxPoints, reached: nil) }
-                guard let grade = grades[person]?[item.lab] ?? withdrawn, grade.maxPoints > 0,
+                let current: GradeToSend? = grades[person]?[column.lab]
+                let withdrawn: GradeToSend? = old.map {
+                    GradeToSend(points: 0, maxPoints: column.canBeCleared ? 0 : $0.maxPoints, reached: nil)
+                }
+                guard current?.maxPoints != 0, let grade = current ?? withdrawn,
                     old?.points != grade.points || old?.maxPoints != grade.maxPoints || old?.state == .suspended
                 else { continue }
                 updates.append(ScoreUpdate(key: key, person: person, grade: grade))

@@ -70,7 +70,7 @@ package struct ClassGrades: Sendable {
             })
     }
 
-    init(_ work: StoredWork, in schedule: Schedule, by grader: ClassGrader, now: Int64) throws(StoreError) {
+    package init(_ work: StoredWork, in schedule: Schedule, by grader: ClassGrader, now: Int64) throws(StoreError) {
         let grades: [PersonID: [String: LabGrade]] = try grader.grades(for: work, in: schedule, now: now)
         (self.schedule, uploads, differingAttempts) = (schedule, work.uploads, work.differingCount(in: schedule))
         attempts = work.attempts

@@ -19,7 +19,7 @@ package struct ClassImport: Sendable {
         package let permission: ReplacedGrade?
     }
 
-    /// It only has the learners and labs with work or missed work, so that the import touches nothing else.
+    /// It only has the learners and labs with something to write, so that the import touches nothing else.
     package let plan: ImportPlan
     package let learners: [Learner]
     package let conflicts: [Conflict]
@@ -35,7 +35,7 @@ package struct ClassImport: Sendable {
         throws(StoreError)
     {
         let exported = try classes.exportedGrades(in: classID)
-        var gradebook = grades.gradebookWithMissedLabs.replacingRoster(
+        var gradebook = grades.gradebookForImport(after: exported).replacingRoster(
             stored, with: roster, exported: Set(exported.map(\.person)))
         let matches = RosterMatching(roster, people: gradebook.rows.map(\.person)).matches
         let people = grades.rows.map(\.member).labelledPeople

@@ -199,7 +199,8 @@ struct StoredClass: WorkSource {
     }
 
     private func gradebook(of grades: ClassGrades, for roster: Roster?) throws -> Gradebook {
-        grades.gradebookWithMissedLabs.replacingRoster(
-            rosterFile, with: roster, exported: try store.exportedPeople(in: labClass.id))
+        let exported: [ExportedGrade] = try store.exportedGrades(in: labClass.id)
+        return grades.gradebookForImport(after: exported).replacingRoster(
+            rosterFile, with: roster, exported: Set(exported.map(\.person)))
     }
 }

@@ -39,8 +39,13 @@ package struct Gradebook: Sendable {
         package var scores: [String: Score]
         /// The labs without work that an import gives 0 points; see `ClassGrades.missedLabs`.
         var missed: Set<String> = []
+        /// By lab, what an earlier file has written where there are no points now. An import clears it.
+        var withdrawn: [String: String] = [:]
 
-        var isEmpty: Bool { scores.isEmpty && missed.isEmpty }
+        var isEmpty: Bool { scores.isEmpty && missed.isEmpty && withdrawn.isEmpty }
+
+        /// Whether an import has something to write in the lab's cell.
+        func changes(_ lab: String) -> Bool { scores[lab] != nil || missed.contains(lab) || withdrawn[lab] != nil }
 
         var person: RosterMatching.Person {
             .init(name: name, rosterKey: rosterKey, uploader: uploader, identifier: identifier, joined: joined)
@@ -111,8 +116,9 @@ package struct Gradebook: Sendable {
         }
         for (index, match) in matches.enumerated() {
             rows[index].missed = match.entry.map { rows[index].missed.subtracting(contested[$0] ?? []) } ?? []
+            if match.entry == nil { rows[index].withdrawn = [:] }
         }
-        labs.removeAll { lab in !rows.contains { $0.scores[lab.id] != nil || $0.missed.contains(lab.id) } }
+        labs.removeAll { lab in !rows.contains { $0.changes(lab.id) } }
     }
 
     private func table(_ columns: [Column], hasMaxima: Bool) -> GradebookTable {

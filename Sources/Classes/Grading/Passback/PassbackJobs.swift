@@ -108,7 +108,8 @@ package final class PassbackJobs: Sendable {
                 guard let labClass = try classes.labClass(id: regrade.classID) else { continue }
                 let start: Int64 = try now()
                 let schedule: Schedule = try classes.schedule(of: labClass)
-                let work = try StoredWork(of: labClass.id, in: classes, people: regrade.people)
+                let people: [PersonID]? = try regrade.people.map { try classes.withNamesakes($0, in: labClass.id) }
+                let work = try StoredWork(of: labClass.id, in: classes, people: people)
                 let grades = try ClassGrades(
                     work.visibleToLearners(in: schedule), in: schedule, by: labs.grader(labClass), now: start)
                 try classes.queue(

@@ -41,13 +41,13 @@ final class ScoreDelivery: Sendable {
         // Send even if the platform has the right points: an earlier score may still be in flight, and only a later
         // timestamp keeps it from being applied.
         let outcome: ScoreOutcome? = Self.outcome(of: queued, given: existing)
-        if let outcome, outcome != .sent || queued.offered.count == 1 { return outcome }
+        if let outcome, outcome != .sent || queued.offered.count == 1 || queued.score == .empty { return outcome }
         if case .unreadable = existing, queued.isConfirmed { return .sent }
         if queued.needsReadBack, queued.isConfirmed { return Self.notShown(queued, but: existing.score) }
         let isFirst: Bool =
             switch existing {
             case .nothing: !queued.wasSent
-            case .unreadable: !queued.wasSent && queued.offered.count == 1
+            case .unreadable: !queued.wasSent && queued.offered.dropLast().allSatisfy { $0 == Score.empty }
             case .cleared, .grade: false
             }
         let message = ScoreMessage(
@@ -94,7 +94,8 @@ final class ScoreDelivery: Sendable {
 
     /// Nil if the score has to be sent.
     private static func outcome(of queued: QueuedScore, given existing: Existing) -> ScoreOutcome? {
-        if case .cleared = existing, !queued.replaces {
+        if queued.score == .empty, existing.score == nil { return outcome(ofClearing: queued, given: existing) }
+        if case .cleared = existing, !queued.replaces, !mayFillEmptyResult(queued) {
             let mayStillAppear = queued.needsReadBack && queued.isConfirmed && queued.previous == nil
             return mayStillAppear
                 ? notShown(queued, but: nil)
@@ -121,6 +122,26 @@ final class ScoreDelivery: Sendable {
         return .kept("The platform has \(text(grade)), which was entered there, is newer, or has a new multiplier.")
     }
 
+    /// For an empty score, if the platform reports no grade. Nil if it has to be sent.
+    private static func outcome(ofClearing queued: QueuedScore, given existing: Existing) -> ScoreOutcome? {
+        switch existing {
+        case .cleared:
+            let isOwn: Bool = queued.isConfirmed && queued.shown != Score.empty
+            return isOwn ? .sent : .adjusted(.empty, note: "The grade was already excused or deleted there.")
+        case .nothing:
+            // An empty override in Moodle hides our score. Canvas does not report a grade that precedes our first score.
+            return queued.isForMoodle && queued.wasSent && !queued.isConfirmed ? nil : .sent
+        case .unreadable, .grade:
+            return queued.wasSent ? nil : .sent
+        }
+    }
+
+    /// Whether we have taken back our last score. If the platform had removed it first, that may be an excuse, which a
+    /// zero must not replace.
+    private static func mayFillEmptyResult(_ queued: QueuedScore) -> Bool {
+        queued.offered.contains(.empty) && (queued.points > 0 || queued.shown != Score.empty)
+    }
+
     private static func notShown(_ queued: QueuedScore, but grade: Score?) -> ScoreOutcome {
         let problem = "The platform accepted the score, but still shows \(grade.map(text) ?? "no grade")."
         if queued.isForMoodle { return .kept("\(problem) If that is an override, clear it there, then send again.") }
@@ -128,7 +149,7 @@ final class ScoreDelivery: Sendable {
     }
 
     private static func text(_ grade: Score) -> String {
-        "\(Points.text(grade.given)) of \(Points.text(grade.maximum))"
+        QueuedScore.text(grade.given, of: grade.maximum)
     }
 
     private func existingGrade(for queued: QueuedScore, mayBeCached: Bool) throws -> Existing {

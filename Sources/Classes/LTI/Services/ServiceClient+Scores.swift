@@ -6,6 +6,9 @@ package struct Score: Sendable, Hashable {
     package let given: Double
     package let maximum: Double
 
+    /// No grade. Sending it clears the platform's grade. It `matches` no score.
+    package static let empty = Score(0, of: 0)
+
     package init(_ given: Double, of maximum: Double) {
         (self.given, self.maximum) = (given, maximum)
     }
@@ -37,12 +40,21 @@ package struct ScoreMessage: Sendable {
         (self.isNewSubmission, self.keepsExistingGrade) = (isNewSubmission, keepsExistingGrade)
     }
 
-    /// With another `gradingProgress`, Canvas clears the grade and Moodle drops the points.
+    private var activityProgress: JSON {
+        if score.given == 0, submitted == nil { return "Initialized" }
+        return score.given >= score.maximum ? "Completed" : "Submitted"
+    }
+
+    /// Canvas and Moodle only take points that are `FullyGraded`. A message without points clears the grade.
     var json: JSON {
-        [
-            "userId": .string(subject), "scoreGiven": .number(score.given), "scoreMaximum": .number(score.maximum),
-            "timestamp": Self.date(timestamp), "gradingProgress": "FullyGraded",
-            "activityProgress": score.given >= score.maximum ? "Completed" : "Submitted",
+        let isGraded: Bool = score != .empty
+        let given: JSON = isGraded ? .number(score.given) : .null
+        let maximum: JSON = isGraded ? .number(score.maximum) : .null
+        let gradingProgress: JSON = isGraded ? "FullyGraded" : "NotReady"
+        return [
+            "userId": .string(subject), "scoreGiven": given, "scoreMaximum": maximum,
+            "timestamp": Self.date(timestamp), "gradingProgress": gradingProgress,
+            "activityProgress": activityProgress,
             "submission": submitted.map { ["submittedAt": Self.date($0)] } ?? .null,
             "https://canvas.instructure.com/lti/submission": [
                 "new_submission": .bool(isNewSubmission), "prioritize_non_tool_grade": .bool(keepsExistingGrade),

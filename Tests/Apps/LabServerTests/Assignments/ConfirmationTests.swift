@@ -65,6 +65,12 @@ struct ConfirmationTests {
         #expect(try lab.grade() == "6 of 8")
     }
 
+    @Test func endingWarnsOfWorkThatWillBeMissed() async throws {
+        try lab.assign(.homework) { $0.due = WallTime.now() + 600 }
+        let question = try await site.post(site.path("settings"), ["do": "end"])
+        #expect(question.body.contains("will close early, and 1 learner without a grade will get 0."))
+    }
+
     @Test func assigningAPack() async throws {
         try site.classes.setAssignments([:], of: site.classID, hasAllLabs: false)
         try await site.upload(pack: ManagedSite.pack())

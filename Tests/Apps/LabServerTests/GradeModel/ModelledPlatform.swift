@@ -60,8 +60,13 @@ final class ModelledPlatform {
     /// Sends what the term's last event has changed, plays an event on the platform, and checks its gradebook.
     func playEvent(percentages: [PersonID: Double], after event: String) throws {
         let members = try enrolMembers()
-        for (person, subject) in members { sent[subject] = percentages[person] ?? sent[subject] }
         try deliver()
+        for (person, subject) in members {
+            // Points that follow a withdrawn score replace an excuse in Canvas.
+            let isExcused: Bool = platform.product == .canvas && edits[subject] == .some(nil)
+            if isExcused, sent[subject] == 0, platform.percent(of: subject) ?? 0 > 0 { edits[subject] = nil }
+            sent[subject] = percentages[person] ?? sent[subject]
+        }
         let (person, subject) = pick(members)
         let kind = pick(["edit", "withdraw", "send again", "nothing"])
         switch kind {

@@ -10,12 +10,12 @@ import Testing
 
 /// Compares the places that show a grade with the model.
 extension RandomTerm {
-    /// Nothing is sent for an excused learner, or by an ended class.
+    /// An ended class sends nothing. No grade counts as 0, as for an excused learner.
     func percentagesToSend(in term: Int) -> [PersonID: Double] {
         var percentages: [PersonID: Double] = [:]
         for (number, member) in people where model.terms[term].ended == nil {
             let grade = model.grade(of: number, in: term, now: WallTime.now(), isPublic: true) ?? 0
-            if grade >= 0 { percentages[member.person.id] = 100 * grade / model.maximum(in: term) }
+            percentages[member.person.id] = 100 * max(grade, 0) / model.maximum(in: term)
         }
         return percentages
     }

@@ -93,9 +93,9 @@ struct GradeChangeTests {
         let changes: [(() throws -> Void, Double?)] = [
             ({ try classes.changeClass(id) { $0.countsHomeWork = true } }, nil),
             ({ try classes.finishReplay(of: upload, result: result, person: ada.id) }, 75),
-            ({ try classes.changeClass(id) { $0.countsHomeWork = false } }, 0),
+            ({ try classes.changeClass(id) { $0.countsHomeWork = false } }, nil),
             ({ try classes.setDecision(true, of: upload) }, 75),
-            ({ try classes.delete([upload]) }, 0),
+            ({ try classes.delete([upload]) }, nil),
         ]
         for (change, percent) in changes {
             try change()

@@ -42,8 +42,9 @@ struct PlatformDateTests {
     func dates(text: String, seconds: Int64?) { #expect(PlatformDate.seconds(text) == seconds) }
 
     @Test func theDueDateFollowsTheColumn() throws {
+        try course.run(after: 120)
         try course.solve(as: ada)
-        try setDue("2026-09-28T07:00:00Z")
+        try setDue("2026-09-28T08:01:00Z")
         #expect(course.platform.percent(of: "ada") == 0)
         try setDue(nil)
         #expect(course.platform.percent(of: "ada") == 25)
@@ -96,13 +97,20 @@ struct PlatformDateTests {
         #expect(course.platform.percent(of: "ada") == 0)
     }
 
-    @Test func anOverrideIsSentButAnExcuseIsNot() throws {
-        for override in [GradeOverride(share: 0.625, reason: "r"), GradeOverride(share: nil, reason: "r")] {
-            try course.classes.setOverride(override, of: "t/base", for: ada.id, in: course.id)
+    @Test func anOverrideIsSentAndAnExcuseClearsIt() throws {
+        for share: Double? in [0.625, nil] {
+            try course.classes.setOverride(.init(share: share, reason: "r"), of: "t/base", for: ada.id, in: course.id)
             try course.run()
-            #expect(course.platform.percent(of: "ada") == 62.5)
+            #expect(course.platform.percent(of: "ada") == share.map { $0 * 100 })
         }
-        #expect(try course.log == [.sent])
+        #expect(try course.log == [.sent, .sent])
+    }
+
+    @Test func aDateFromBeforeTheClassCausesNoZero() throws {
+        try course.solve(as: course.launch("bo"))
+        try setDue("2025-09-28T07:00:00Z")
+        #expect(course.platform.percent(of: "ada") == nil)
+        #expect(course.platform.percent(of: "bo") == nil)
     }
 
     @Test func anEndedClassSendsNothing() throws {

@@ -56,7 +56,7 @@ class Canvas(Model):
             raise self.error(400, f"Provided submitted_at timestamp of {submitted} in the future")
         if not item.is_published:
             raise self.error(422, "This assignment is still unpublished")
-        if options.get("new_submission", True):
+        if options.get("new_submission", True) and score["activityProgress"] != "Initialized":
             if item.allowed_attempts is not None and result.attempts >= item.allowed_attempts:
                 raise self.error(422, "The maximum number of allowed attempts has been reached for this submission")
             result.attempts += 1
@@ -66,7 +66,9 @@ class Canvas(Model):
             result.penalty = item.late_penalty if due and time > datetime.fromisoformat(due) else 0
         if "comment" in score:
             result.comments.append(score["comment"])
+        if value is None:
+            result.score, result.is_manual = None, False
         # Despite its name, this option keeps any score, even one that the tool has sent.
-        if result.score is None or not options.get("prioritize_non_tool_grade"):
+        elif result.score is None or not options.get("prioritize_non_tool_grade"):
             result.score, result.is_manual, result.is_excused = value, False, False
         return Response({"resultUrl": f"{self.site.address}/results/{item.id}"})

@@ -115,7 +115,7 @@ extension PassbackPage {
     private func cells(_ person: PersonID, lab: String, _ points: Double, of maxPoints: Double) -> Markup {
         """
         <th scope="row"><a href="\(url: address.person(person))">\(names[person] ?? "")</a></th>
-        <td class="lab-name">\(catalogue.title(of: lab, in: schedule))</td><td class="number">\(Points.text(points)) of \(Points.text(maxPoints))</td>
+        <td class="lab-name">\(catalogue.title(of: lab, in: schedule))</td><td class="number">\(QueuedScore.text(points, of: maxPoints))</td>
         """
     }
 

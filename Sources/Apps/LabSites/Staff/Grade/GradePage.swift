@@ -66,7 +66,7 @@ struct GradePage {
             let excused: String? = target.grade?.isExcused == true ? "Excuse the learner on the platform too." : nil
             return GradeBreakdown.row(
                 "On the learning platform: \(state)", note: excused ?? pending ?? score.problem ?? "",
-                "\(Points.text(score.points)) of \(Points.text(score.maxPoints))")
+                QueuedScore.text(score.points, of: score.maxPoints))
         }
         return rows.isEmpty ? nil : "<dl class=\"breakdown\" id=\"platform-scores\">\(rows)</dl>"
     }

@@ -76,7 +76,7 @@ struct ConflictList {
         case .formula: "Formula removed"
         case .higher: grade.isOverwritten ? "Lowered" : "Kept"
         case .lower: grade.isOverwritten ? "Raised" : "Kept"
-        case .ours: "Updated"
+        case .ours: grade.new == "" ? "Cleared" : "Updated"
         case .notANumber: grade.isOverwritten ? "Replaced" : "Kept"
         }
     }

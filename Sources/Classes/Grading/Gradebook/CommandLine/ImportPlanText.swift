@@ -107,7 +107,8 @@ struct ImportPlanText {
                 cleared.append("\(conflict.entry.name) (\(conflict.old))")
                 continue
             }
-            let text = "\(conflict.entry.name) (\(conflict.old) in the roster, \(new) from the lab)"
+            let points: String = new.isEmpty ? LabGrade.noGrade : new
+            let text = "\(conflict.entry.name) (\(conflict.old) in the roster, \(points) from the lab)"
             if conflict.kind == .excused {
                 excused.append(text)
             } else if conflict.isOverwritten {

@@ -23,7 +23,7 @@ package struct GradeConflict: Sendable, Hashable {
     package let row: String
     package let lab: String
     package let old: String
-    /// The lab's points; nil without work.
+    /// The lab's points; nil without work, and empty if an earlier grade is withdrawn.
     package let new: String?
     package let kind: Kind
     package let isOverwritten: Bool

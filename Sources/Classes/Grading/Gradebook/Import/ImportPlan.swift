@@ -66,8 +66,8 @@ package struct ImportPlan: Sendable {
         return columns
     }
 
-    /// An empty cell would delete a grade, so without work the exported one is copied. Missed work replaces only a
-    /// grade that ShardLab has written.
+    /// An empty cell would delete a grade, so without work the exported one is copied. Missed work and a withdrawn
+    /// grade replace only what ShardLab has written.
     private mutating func fill(_ column: ImportColumn, _ choices: ImportChoices) {
         let (lab, existing, decimalComma) = (column.lab.id, column.existing, roster.grades.usesDecimalComma)
         var texts: [String] = []
@@ -81,7 +81,10 @@ package struct ImportPlan: Sendable {
             if row.scores[lab] == .excused, roster.platform == .canvas { new = (nil, Gradebook.Score.excusedText) }
             let old = existing.flatMap(person.entry.grade)
             let isMissed = new == nil && person.rows.allSatisfy { $0.missed.contains(lab) }
-            if isMissed, old.map({ choices.isOwn($0, row: row.id, lab: lab) }) ?? true { new = (0, "0") }
+            let isReplaceable: Bool = old.map { choices.isOwn($0, row: row.id, lab: lab) } ?? true
+            if isMissed, isReplaceable { new = (0, "0") }
+            let withdrawn: String? = new == nil && isReplaceable ? row.withdrawn[lab] : nil
+            if withdrawn != nil { new = (nil, "") }
             var isOurs = true
             var isKept = false
             if let old,
@@ -94,7 +97,8 @@ package struct ImportPlan: Sendable {
                 texts.append(new?.text ?? old ?? "")
             }
             if let new, !isKept, let id = PersonID(row.id) {
-                written.append(ExportedGrade(person: id, lab: lab, written: new.text, replaced: isOurs ? old : nil))
+                let replaced: String? = isOurs ? old ?? withdrawn : nil
+                written.append(ExportedGrade(person: id, lab: lab, written: new.text, replaced: replaced))
             }
         }
         cells[lab] = texts

@@ -11,6 +11,8 @@ struct EndWarnings {
     private let schedule: Schedule
     /// By lab, as they would be after the end.
     private let answers: [String: [WrittenAnswer]]
+    /// By column, how many learners will have missed it only because the class ends.
+    private var newlyMissed: [String: Int] = [:]
 
     init(_ request: ClassRequest) throws {
         self.request = request
@@ -18,16 +20,30 @@ struct EndWarnings {
         let ended: Schedule = schedule.ending(at: request.now)
         let work = try StoredWork(of: request.labClass.id, in: request.classes)
         answers = Dictionary(grouping: try request.grader.answers(in: work, ended, now: request.now + 1), by: \.key.lab)
+        let before = try ClassGrades(work, in: schedule, by: request.grader, now: request.now)
+        let after = try ClassGrades(work, in: ended, by: request.grader, now: request.now)
+        for (old, new) in zip(before.missedLabs, after.missedLabs) {
+            for column in new.subtracting(old) { newlyMissed[column, default: 0] += 1 }
+        }
     }
 
     func all() throws -> [String] {
         let warnings: [String] =
-            schedule.orderedExams.flatMap(warnings(about:))
+            schedule.orderedExams.flatMap(warnings(about:)) + (try missedWork())
             + schedule.labs.union(answers.keys).sorted().flatMap(warnings(about:))
         guard try request.classes.passbackReport(of: request.labClass.id).hasUnsentGrades else { return warnings }
         return warnings + [
             "Some grades have not reached the learning platform yet. If you end the class now, they will not be sent."
         ]
+    }
+
+    private func missedWork() throws -> [String] {
+        let hasPlatform: Bool = try request.classes.platform(of: request.labClass.id) != nil
+        let unsent: String = hasPlatform ? " These zeros are not sent to the learning platform." : ""
+        return newlyMissed.sorted { $0.key < $1.key }.map { column, count in
+            let title = "\u{201C}\(request.catalogue.title(of: column, in: schedule))\u{201D}"
+            return "\(title) will close early, and \(counted(count, "learner")) without a grade will get 0.\(unsent)"
+        }
     }
 
     private func warnings(about exam: Exam) -> [String] {
