@@ -23,7 +23,7 @@ package struct ClassCopy: Sendable {
             // A lab has a maximum once it has appeared in the grades.
             guard schedule.hasChosen(lab) || rules.maxPoints != nil else { continue }
             rules.isImplicit = false
-            rules.moveDates(days: days, in: dates, now: .min)
+            rules.keepingPlatformOpening { $0.moveDates(days: days, in: dates, now: .min) }
             rules.platformDue = nil
             if rules.isGraded, rules.solutions == .open { rules.solutions = rules.isExam ? .withheld : .afterClose }
             if rules.isExam { rules.withholdsWrittenPoints = true }
@@ -42,7 +42,9 @@ package struct ClassCopy: Sendable {
             rules.platformDue = schedule.assignments[lab]?.platformDue
             rules.followsPlatform = schedule.labClass.adoptsDates && (rules.followsPlatform || rules.due == nil)
             if rules.followsPlatform, let due = rules.platformDue {
-                rules.moveDue(to: due, in: ClassDate(timeZone: source.timeZone), now: .min)
+                rules.keepingPlatformOpening {
+                    $0.moveDue(to: due, in: ClassDate(timeZone: source.timeZone), now: .min)
+                }
             }
             schedule.assignments[lab] = rules
         }

@@ -37,6 +37,7 @@ package final class SimulatedPlatform: Sendable {
         package var scopes = Set<ServiceScope>(ServiceScope.allCases)
         /// The resource ids of the line items, whose numbers start at 0.
         package var lineItems: [String?] = ["t/base"]
+        package var opens: String?
         package var due: String?
         package var members: [JSON] = []
         /// Keyed by line item number and subject, such as `0 ada`.
@@ -136,12 +137,13 @@ package final class SimulatedPlatform: Sendable {
         case (1, "members", .members):
             return self.page(page, of: state.members, size: 50, at: "members") { ["members": $0] }
         case (1, "items", .readLineItems), (1, "items", .lineItems):
+            let opens: JSON = state.opens.map(JSON.string) ?? .null
             let due: JSON = state.due.map(JSON.string) ?? .null
             let items: [JSON] = state.lineItems.enumerated().compactMap { number, id in
                 id.map {
                     [
                         "id": .string(lineItem(number)), "resourceId": .string($0), "label": "Column \(number)",
-                        "endDateTime": due,
+                        "startDateTime": opens, "endDateTime": due,
                     ]
                 }
             }

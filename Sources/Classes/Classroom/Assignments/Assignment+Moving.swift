@@ -24,6 +24,13 @@ extension Assignment {
         return problems
     }
 
+    /// Makes a move after which an opening date from the platform still follows the platform.
+    mutating func keepingPlatformOpening(_ move: (inout Assignment) -> Void) {
+        let follows: Bool = opens == platformOpens
+        move(&self)
+        if follows { platformOpens = opens }
+    }
+
     /// A lab that has opened stays open, so that postponing it locks nobody out. An exam moves as a whole.
     private mutating func moveOpening(by distance: ClassDate.Distance, in dates: ClassDate, now: Int64) -> String? {
         guard isExam || opens ?? .min > now else { return nil }

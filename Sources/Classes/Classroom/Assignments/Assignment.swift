@@ -45,6 +45,8 @@ package struct Assignment: Sendable, Hashable, Codable {
     package var maxPoints: Double?
     /// The due date that the class's learning platform has reported.
     package var platformDue: Int64?
+    /// The opening date that the platform has reported. `opens` follows it as long as both are equal.
+    package var platformOpens: Int64?
     /// Whether `due` changes with `platformDue`.
     package var followsPlatform = false
     /// The id of the course through which the lab was assigned; nil for the first course that lists it.
@@ -102,6 +104,7 @@ package struct Assignment: Sendable, Hashable, Codable {
         var rules = Assignment(homework: lab, courses: courses)
         (rules.opens, rules.due, rules.closes, rules.maxPoints) = (opens, due, closes, maxPoints)
         (rules.platformDue, rules.followsPlatform) = (platformDue, followsPlatform)
+        rules.platformOpens = platformOpens
         rules.course = course
         rules.isImplicit = isImplicit
         if preset == .practice {
@@ -126,6 +129,7 @@ extension Assignment {
         (hasHints, maxPoints) = (try row.decode(forColumn: "has_hints"), try row.decode(forColumn: "max_points"))
         solutions = Solutions(rawValue: try row.decode(forColumn: "solutions")) ?? .withheld
         platformDue = try row.decode(forColumn: "platform_due")
+        platformOpens = try row.decode(forColumn: "platform_opens")
         followsPlatform = try row.decode(forColumn: "follows_platform")
         withholdsWrittenPoints = try row.decode(forColumn: "withholds_written_points")
         course = try row.decode(forColumn: "course")
@@ -139,7 +143,7 @@ extension Assignment {
             "modes": modes.map(\.rawValue).sorted().joined(separator: " "), "has_hints": hasHints,
             "solutions": solutions.rawValue, "max_points": maxPoints, "platform_due": platformDue,
             "follows_platform": followsPlatform, "withholds_written_points": withholdsWrittenPoints,
-            "course": course, "is_implicit": isImplicit,
+            "course": course, "is_implicit": isImplicit, "platform_opens": platformOpens,
         ]
     }
 }

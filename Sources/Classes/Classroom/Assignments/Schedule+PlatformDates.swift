@@ -1,6 +1,6 @@
 package import Storage
 
-/// Due dates from a learning platform. Nil means that the platform has none.
+/// Dates from a learning platform. Nil means that the platform has none.
 extension Schedule {
     /// In `platformDues`, it marks a learner who has no due date although the class has one.
     static let noDueDate = Int64.max
@@ -38,9 +38,19 @@ extension Schedule {
         let dates = dates
         changeRules(of: lab) { rules in
             rules.platformDue = due
-            if rules.followsPlatform { rules.moveDue(to: due, in: dates, now: now) }
+            if rules.followsPlatform { rules.keepingPlatformOpening { $0.moveDue(to: due, in: dates, now: now) } }
         }
         for (person, own) in platformDues where own[lab] == due ?? Self.noDueDate { platformDues[person]?[lab] = nil }
+    }
+
+    /// Sets a lab's opening date from its column, unless staff have changed it. Call it after `setPlatformDue`.
+    package mutating func setPlatformOpening(_ opens: Int64?, of lab: String) {
+        guard labClass.adoptsDates, var rules = assignments[lab], !rules.isExam else { return }
+        let due: Int64 = rules.due ?? .max
+        let usable: Int64? = opens.flatMap { $0 > labClass.created && $0 < due ? $0 : nil }
+        if rules.opens == rules.platformOpens { rules.opens = usable }
+        rules.platformOpens = usable
+        assignments[lab] = rules
     }
 
     /// Sets a learner's due date from a launch. A date equal to the class's is not stored, so that the learner follows

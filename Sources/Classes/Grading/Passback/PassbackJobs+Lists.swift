@@ -31,17 +31,18 @@ extension PassbackJobs {
         let items: [LineItem] = try client.lineItems(at: list.url, scope: scope)
         guard let labClass = try classes.labClass(id: list.classID) else { return 0 }
         try classes.setLineItems(items, from: list, labs: labs.ids(labClass))
-        try adoptDueDates(of: items, in: labClass)
+        try adoptDates(of: items, in: labClass)
         return items.count
     }
 
-    /// If a lab has several columns, the latest date applies.
-    private func adoptDueDates(of items: [LineItem], in labClass: LabClass) throws {
+    /// If a lab has several columns, the earliest opening date and the latest due date apply.
+    private func adoptDates(of items: [LineItem], in labClass: LabClass) throws {
         guard labClass.ended == nil else { return }
         let (old, linked) = (try classes.schedule(of: labClass), try classes.lineItemLabs(in: labClass.id))
         var new: Schedule = old
         for case (let lab?, let columns) in Dictionary(grouping: items, by: { linked[$0.url] }) {
             new.setPlatformDue(columns.compactMap(\.due).max(), of: lab, now: try now())
+            new.setPlatformOpening(columns.compactMap(\.opens).min(), of: lab)
         }
         try labs.grader(labClass).savePlatformDates(new, replacing: old, now: now())
     }

@@ -1,7 +1,7 @@
 import Foundation
 import SystemIO
 
-/// A due date as a platform sends it.
+/// A date as a platform sends it.
 enum PlatformDate {
     /// The custom parameters of a launch, and the variables that a platform replaces with a due date. The standard has
     /// one for the person; Canvas puts the person's date into the general one.

@@ -7,7 +7,8 @@ package struct LineItem: Sendable, Hashable {
     package let label: String?
     /// The lab's id, if the column was created through deep linking.
     package let resourceID: String?
-    /// In seconds since 1970.
+    /// Both dates are in seconds since 1970.
+    package let opens: Int64?
     package let due: Int64?
 }
 
@@ -36,6 +37,7 @@ extension ServiceClient {
                 items.append(
                     LineItem(
                         url: url, label: label, resourceID: ServiceClaims.url(item["resourceId"]),
+                        opens: item["startDateTime"].string.flatMap(PlatformDate.seconds),
                         due: item["endDateTime"].string.flatMap(PlatformDate.seconds)))
             }
         }

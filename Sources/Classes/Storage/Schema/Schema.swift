@@ -36,6 +36,7 @@ enum Schema {
             sql: [verifications, legacyEditions, temporaryLinks, movedClosings].joined(separator: "\n")),
         Migration(name: "assigned labs and exams", sql: assignedLabs + "\n" + exams, backfill: keepAccessToLabs),
         Migration(name: "rosters in Unicode", sql: "", backfill: convertRosters),
+        Migration(name: "opening dates from platforms", sql: platformOpenings),
     ]
 }
 
@@ -51,6 +52,9 @@ extension Schema {
         ALTER TABLE upload ADD COLUMN origin TEXT;
         CREATE INDEX upload_origin ON upload (class, origin);
         """
+
+    /// See `Assignment.platformOpens`.
+    static let platformOpenings = "ALTER TABLE assignment ADD COLUMN platform_opens INTEGER;"
 
     /// See `JournalHeader.labCase`.
     static let cases = "ALTER TABLE attempt ADD COLUMN lab_case TEXT;"

@@ -54,6 +54,20 @@ struct PlatformDateTests {
             ])
     }
 
+    @Test func theOpeningDateFollowsTheColumnUntilStaffChangeIt() throws {
+        let (text, opens): (String, Int64) = ("2026-10-01T18:00:00Z", 1_790_877_600)
+        func opening(afterReporting start: String?, due: String) throws -> Int64? {
+            course.platform.state.withLock { $0.opens = start }
+            try setDue(due)
+            return try rules?.opens
+        }
+        #expect(try opening(afterReporting: text, due: "2026-10-08T18:00:00Z") == opens)
+        #expect(try opening(afterReporting: text, due: "2026-10-15T18:00:00Z") == opens)
+        #expect(try opening(afterReporting: nil, due: "2026-10-15T18:00:00Z") == nil)
+        try course.classes.changeSchedule(of: course.id) { $0.assignments["t/base"]?.opens = opens + 60 }
+        #expect(try opening(afterReporting: text, due: "2026-10-15T18:00:00Z") == opens + 60)
+    }
+
     @Test func aClassFromAnEarlierReleaseOnlyNotesTheDate() throws {
         try course.classes.progress.write { try $0.execute(sql: "UPDATE class SET adopts_dates = FALSE") }
         try course.classes.setAssignments([:], of: course.id)
