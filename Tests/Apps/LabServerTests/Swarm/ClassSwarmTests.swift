@@ -1,3 +1,4 @@
+import Classroom
 import Foundation
 import StoreTestSupport
 import TestSupport
@@ -28,5 +29,40 @@ struct ClassSwarmTests {
             }
             Issue.record("\(report)")
         }
+    }
+
+    private static let closedHomework: [TermAction] = [
+        .setDue(lab: 0, day: 0), .launch(learner: 0, lab: 0, dueDay: nil), .wait(days: 1),
+    ]
+    private static let copying: [TermAction] =
+        closedHomework + [
+            .practise(learner: 0, lab: 0), .solveStep(learner: 0, lab: 0), .extend(learner: 0, lab: 0, day: 7),
+        ]
+    private static let scripts: [String: [TermAction]] = [
+        "a later date takes back a zero": closedHomework + [.setDue(lab: 0, day: 2)],
+        "an excuse takes back a zero": closedHomework + [.excuse(learner: 0, lab: 0)],
+        "an extension does not pay for a solution": copying,
+        "nor does a later date from the platform": [
+            .setPlatformDue(day: 0), .launch(learner: 0, lab: 0, dueDay: nil), .setPlatformDue(day: 1), .wait(days: 2),
+            .practise(learner: 0, lab: 0), .launch(learner: 0, lab: 0, dueDay: 7), .solveStep(learner: 0, lab: 0),
+        ],
+        "a merge keeps the earlier practice": closedHomework + [
+            .joinAgain, .practise(learner: 3, lab: 0), .solveStep(learner: 0, lab: 0), .practise(learner: 0, lab: 0),
+            .merge, .extend(learner: 0, lab: 0, day: 7),
+        ],
+    ]
+
+    @Test(arguments: scripts.keys.sorted())
+    func script(name: String) async throws {
+        let violation: Violation? = await ClassSwarm(product: .canvas).violation(in: try #require(Self.scripts[name]))
+        #expect(violation?.details == nil)
+    }
+
+    @Test func findsAndShrinksAPlantedFault() async {
+        let swarm = ClassSwarm(product: .canvas) { term in
+            try term.classes.changeSchedule(of: term.classID) { $0.practiceStarts = [:] }
+        }
+        let script: [TermAction] = [.hint(learner: 0, lab: 0)] + Self.copying + [.end]
+        #expect(await swarm.shrink(script, violating: .solutionsLimitPoints) == Self.copying)
     }
 }

@@ -153,7 +153,9 @@ final class Term {
         }
     }
 
+    /// A server that starts loads each file as it is, so staff restart it only without drafts.
     private func restart(movesFolder: Bool) throws {
+        guard savedPoints.elementsEqual(loadedPoints, by: { $0 == $1 }) else { return }
         if movesFolder {
             try FileManager.default.moveItem(at: root.appending(path: folder), to: root.appending(path: folder + "2"))
             folder += "2"

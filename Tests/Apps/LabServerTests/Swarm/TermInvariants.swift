@@ -187,8 +187,6 @@ struct TermInvariants {
             // No score is sent for 0 points while the learner can still earn more.
             let isDue: Bool = schedule.deadline(of: cell.labID, for: cell.person.id) ?? .max < term.now
             if shown == nil, cell.percent == 0, cell.grade?.override == nil, !isDue { continue }
-            // Staff excuse a learner with points on the platform too.
-            if cell.grade?.isExcused == true, shown != 0 { continue }
             let agrees: Bool = Self.isClose(shown, to: cell.isMissed ? 0 : cell.percent)
             try require(agrees, .placesAgree, cell, "the platform has \(shown.map { "\($0)%" } ?? "none")")
         }
