@@ -101,26 +101,11 @@ final class PlatformCourse: Sendable {
             log: { _, _ in })
     }
 
-    static func roles(_ role: String) -> JSON { [.string("http://purl.imsglobal.org/vocab/lis/v2/membership#\(role)")] }
-
     /// - Parameter item: The number of the link's line item.
     @discardableResult
     func launch(_ subject: String, as role: String = "Learner", lab: String = "t/base", item: Int? = 0) throws -> Person
     {
-        let (core, origin): (String, String) = ("https://purl.imsglobal.org/spec/lti", platform.origin)
-        let launch = Launch(verified: [
-            "sub": .string(subject), "name": .string(subject.capitalized), "nonce": .string(UUID().uuidString),
-            "\(core)/claim/message_type": "LtiResourceLinkRequest", "\(core)/claim/deployment_id": "1",
-            "\(core)/claim/roles": Self.roles(role),
-            "\(core)/claim/tool_platform": ["product_family_code": .string("\(platform.product)")],
-            "\(core)/claim/context": ["id": "course", "title": .string(origin)],
-            "\(core)-ags/claim/endpoint": [
-                "scope": .array(platform.state.withLock { $0.scopes }.map { .string($0.rawValue) }),
-                "lineitems": "\(origin)/items\(platform.query)",
-                "lineitem": item.map { .string(platform.lineItem($0)) } ?? .null,
-            ],
-            "\(core)-nrps/claim/namesroleservice": ["context_memberships_url": "\(origin)/members\(platform.query)"],
-        ])
+        let launch: Launch = platform.launch(subject, as: role, item: item)
         let accepted: AcceptedLaunch = try classes.accept(
             launch, from: platformID, expires: platform.now, clock: platform.now)
         try classes.assign([lab: Assignment()], to: accepted.labClass)

@@ -22,7 +22,7 @@ struct PlatformRosterTests {
 
     private func member(_ subject: String, as role: String = "Learner", status: String = "Active") -> JSON {
         [
-            "user_id": .string(subject), "name": .string(subject.capitalized), "roles": PlatformCourse.roles(role),
+            "user_id": .string(subject), "name": .string(subject.capitalized), "roles": SimulatedPlatform.roles(role),
             "status": .string(status),
         ]
     }
