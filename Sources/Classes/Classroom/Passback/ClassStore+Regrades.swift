@@ -5,7 +5,7 @@ package import Storage
 package struct Regrade: Sendable {
     package let classID: ClassID
     /// Nil for all learners.
-    package let people: [PersonID]?
+    package var people: [PersonID]?
     /// The rows of `grade_change` that it covers.
     fileprivate let notes: [Int64]
     fileprivate let changes: Int64

@@ -103,13 +103,13 @@ package final class PassbackJobs: Sendable {
     /// An error in one class does not hold up the others.
     private func regrade(until shouldStop: StopCondition) throws {
         var failure: (any Error)?
-        for regrade in try classes.regrades(now: now()) where !shouldStop() {
+        for var regrade in try classes.regrades(now: now()) where !shouldStop() {
             do {
                 guard let labClass = try classes.labClass(id: regrade.classID) else { continue }
                 let start: Int64 = try now()
                 let schedule: Schedule = try classes.schedule(of: labClass)
-                let people: [PersonID]? = try regrade.people.map { try classes.withNamesakes($0, in: labClass.id) }
-                let work = try StoredWork(of: labClass.id, in: classes, people: people)
+                regrade.people = try regrade.people.map { try classes.withNamesakes($0, in: labClass.id) }
+                let work = try StoredWork(of: labClass.id, in: classes, people: regrade.people)
                 let grades = try ClassGrades(
                     work.visibleToLearners(in: schedule), in: schedule, by: labs.grader(labClass), now: start)
                 try classes.queue(
