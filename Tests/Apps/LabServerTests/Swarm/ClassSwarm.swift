@@ -31,7 +31,7 @@ struct ClassSwarm {
     }
 
     /// Returns the grades after each action.
-    private func playChecking(_ script: [TermAction]) async throws -> [[String]] {
+    func playChecking(_ script: [TermAction]) async throws -> [[String]] {
         let term = try Term(product)
         var before = try TermInvariants(term)
         var grades: [[String]] = []

@@ -41,8 +41,13 @@ struct ClassSwarmTests {
     private static let scripts: [String: [TermAction]] = [
         "a later date takes back a zero": closedHomework + [.setDue(lab: 0, day: 2)],
         "an excuse takes back a zero": closedHomework + [.excuse(learner: 0, lab: 0)],
+        "work in a second account takes back a zero": [
+            .launch(learner: 0, lab: 0, dueDay: nil), .launch(learner: 1, lab: 1, dueDay: nil), .joinAgain,
+            .setPlatformDue(day: 0), .extend(learner: 1, lab: 0, day: 4), .wait(days: 1),
+            .solveStep(learner: 3, lab: 1),
+        ],
         "an extension does not pay for a solution": copying,
-        "nor does a later date from the platform": [
+        "a platform's later date does not pay for a solution": [
             .setPlatformDue(day: 0), .launch(learner: 0, lab: 0, dueDay: nil), .setPlatformDue(day: 1), .wait(days: 2),
             .practise(learner: 0, lab: 0), .launch(learner: 0, lab: 0, dueDay: 7), .solveStep(learner: 0, lab: 0),
         ],
@@ -56,6 +61,26 @@ struct ClassSwarmTests {
     func script(name: String) async throws {
         let violation: Violation? = await ClassSwarm(product: .canvas).violation(in: try #require(Self.scripts[name]))
         #expect(violation?.details == nil)
+    }
+
+    /// A refused action does nothing, so a swarm whose forms no longer fit would otherwise pass.
+    @Test func actionsTakeEffect() async throws {
+        let steps: [(action: TermAction, grade: String)] = [
+            (.launch(learner: 0, lab: 0, dueDay: nil), "no grade"),
+            (.upload(learner: 0, lab: 0, isFromHome: true), "4 of 10"),
+            (.showSolution(learner: 0, lab: 0), "4 of 10"), (.startOver(learner: 0, lab: 0), "4 of 10"),
+            (.solveStep(learner: 0, lab: 0), "4 of 10"), (.write(learner: 0, lab: 0, text: "A"), "4 of 10"),
+            (.setDue(lab: 0, day: 0), "4 of 10"), (.wait(days: 1), "4 of 10"),
+            (.solveStep(learner: 0, lab: 0), "4 of 10"), (.allow(learner: 0, extraDays: 2), "6 of 10"),
+            (.edit(lab: 0, isBroken: false), "6 of 10"), (.load(lab: 0), "6 of 10"), (.regrade(lab: 0), "6.43 of 10"),
+            (.gradeAnswers(learner: 0, lab: 0), "7.86 of 10"), (.allow(learner: 0, extraDays: 0), "4 of 10"),
+            (.setRules(lab: 0, lateDays: 2, attempts: nil, opensDay: nil), "5.71 of 10"),
+            (.extend(learner: 0, lab: 0, day: 3), "7.86 of 10"),
+            (.override(learner: 0, lab: 0, points: 7), "7 of 10"), (.excuse(learner: 0, lab: 0), "excused"),
+            (.removeOverride(learner: 0, lab: 0), "7.86 of 10"), (.removeExtension(learner: 0, lab: 0), "5.71 of 10"),
+        ]
+        let grades: [[String]] = try await ClassSwarm(product: .canvas).playChecking(steps.map(\.action))
+        #expect(grades == steps.map { ["Learner A in term/one: \($0.grade)"] })
     }
 
     @Test func findsAndShrinksAPlantedFault() async {
