@@ -62,6 +62,14 @@ def test_a_class_gets_it_when_an_instructor_loads_it(program, serve):
         assert "Third title" in learner.enter(server).page()
 
 
+def test_a_second_server_that_fails_on_the_port_loads_nothing(program, data):
+    options = ["serve", "--host", "127.0.0.1", "--workers", 1, "--data-dir", data]
+    with Server(program, *options) as server:
+        save(program, titled("New title"))
+        assert "already in use" in program.run(*options, "--port", server.port).stderr
+        assert "The shop" in Learner("Ada").enter(server).page()
+
+
 def test_a_changed_script_waits_too(program, serve):
     script = program.folder / "labs/sample/seed.js"
     script.write_text("db.seeds.insertOne({ _id: 'old' })")

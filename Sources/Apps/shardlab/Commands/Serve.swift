@@ -82,10 +82,12 @@ struct Serve: ParsableCommand {
         let metricsToken = try operation.metricsToken()
         try data.checkIsUnambiguous()
         let library = try labs.searchPath(data)
-        let store = try data.store(report: ServerLog.warning)
-        store.onReopening { ServerLog.warning($0) }
         let address = ServerAddress(
             host: host, names: names.compactMap(HostName.init), publicURL: publicURL.flatMap(SiteURL.init))
+        // A server that cannot start must not migrate the store of a running one, or load its edited labs.
+        try port.checkIsAvailable(on: address.host)
+        let store = try data.store(report: ServerLog.warning)
+        store.onReopening { ServerLog.warning($0) }
         do throws(StoreError) {
             try store.checkWritable()
         } catch {

@@ -16,6 +16,15 @@ struct PortOption: ParsableArguments {
         if let port, !(0...65_535).contains(port) { throw ValidationError("--port must be between 0 and 65535.") }
     }
 
+    /// Throws if `run` would fail because of the port or the address.
+    func checkIsAvailable(on address: String) throws {
+        do throws(SiteServer.Failure) {
+            try SiteServer.checkCanListen(on: address, port: port ?? 0)
+        } catch {
+            throw PlainError(error.description)
+        }
+    }
+
     /// Runs a server until the process is told to stop. `greeting` gets the port, and is printed once it is listening.
     func run(_ server: SiteServer, greeting: @escaping @Sendable (Int) -> [String]) throws {
         do throws(SiteServer.Failure) {

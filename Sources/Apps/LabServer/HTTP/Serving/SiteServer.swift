@@ -52,6 +52,25 @@ package struct SiteServer: Sendable {
         (self.address, self.monitor, self.drainSeconds) = (address, monitor, drainSeconds)
     }
 
+    /// Throws if a server could not listen on this port at the moment. It accepts no connection.
+    package static func checkCanListen(on address: String, port: Int) throws(Failure) {
+        do {
+            try SocketAddress.makeAddressResolvingHost(address, port: port).withSockAddr { pointer, size in
+                let descriptor = socket(Int32(pointer.pointee.sa_family), Int32(SOCK_STREAM.rawValue), 0)
+                guard descriptor >= 0 else { throw IOError(errnoCode: errno, reason: "socket") }
+                defer { close(descriptor) }
+                // As for the server, the closed connections of an earlier one must not block the port.
+                var isOn: Int32 = 1
+                setsockopt(descriptor, SOL_SOCKET, SO_REUSEADDR, &isOn, socklen_t(MemoryLayout<Int32>.size))
+                guard bind(descriptor, pointer, socklen_t(size)) == 0 else {
+                    throw IOError(errnoCode: errno, reason: "bind")
+                }
+            }
+        } catch {
+            throw failure(error, port: port, address: address)
+        }
+    }
+
     /// Returns when the server has stopped. `whenReady` gets the port.
     ///
     /// - Parameter orAnyFree: whether to use any free port if this one is in use.
