@@ -6,6 +6,9 @@ package import Storage
 package struct ClassStore: Sendable {
     package let progress: DataStore
 
+    /// The behaviour number of 0.2.0.
+    private static let lastBehaviourWithoutClasses: Int = 9
+
     package init(_ progress: DataStore) {
         self.progress = progress
     }
@@ -104,8 +107,8 @@ package struct ClassStore: Sendable {
 
     /// Prepares a store for a server, and returns its first administrator.
     ///
-    /// The first time, this also adds a class with the learners who are already there. A server from before there
-    /// were classes was open to everybody and had all labs, so its class is too.
+    /// The first time, this also adds a class with the learners who are already there. Before there were classes,
+    /// all labs were graded and a server was open to everybody, so the class of such a store keeps that.
     @discardableResult
     package func setUp(clock: Int64) throws(StoreError) -> Person {
         try progress.write { db in
@@ -121,7 +124,9 @@ package struct ClassStore: Sendable {
                 try db.execute(
                     sql: """
                         UPDATE class SET has_all_labs = TRUE, admission = '\(LabClass.Admission.open.rawValue)'
-                        WHERE EXISTS (SELECT 1 FROM link WHERE is_legacy)
+                        WHERE EXISTS (SELECT 1 FROM link WHERE is_legacy);
+                        UPDATE class SET has_all_labs = TRUE
+                        WHERE EXISTS (SELECT 1 FROM attempt WHERE behaviour <= \(Self.lastBehaviourWithoutClasses))
                         """)
             }
             var person = try DataStore.addPerson(named: "Instructor", clock: clock, db)
