@@ -49,6 +49,18 @@ struct SharedLabTests {
         #expect(try due(of: Self.shared) == Self.early)
     }
 
+    @Test("One date for a course asks before it replaces weekly dates", arguments: [false, true])
+    func weeklyDates(hasScript: Bool) async throws {
+        let common = "2090-12-04T18:00"
+        try await save(["due-sample/shop": Self.early, "due-\(Self.shared)": Self.late])
+        let copied: [String: String] = ["due-sample/shop": common, "due-\(Self.shared)": common]
+        let question = try await save(hasScript ? copied : ["course-due-shops": common])
+        #expect(question.body.contains("replaces the saved dates of “The Shop” (Mon 2 Oct 2090, 18:00) and “Lab two”"))
+        #expect(try due(of: Self.shared) == Self.late)
+        try await site.site.confirm(question, headers: site.instructor.headers)
+        #expect(try due(of: Self.shared) == common)
+    }
+
     @Test func deletingADueDateAsksFirst() async throws {
         try await save(["course-due-shops": Self.early])
         let question = try await save(["lab": "sample/shop"])

@@ -74,9 +74,33 @@ struct LabsForm {
             let titles = deleted.map { "“\(catalogue.title(ofLab: $0))”" }
             change.warnings.append("This deletes the dates and rules of \(listed(titles)).")
         }
+        let replaced = labsLosingOwnDate(in: groups, from: deadlines, to: change.schedule.homeworkDeadlines)
+        if !replaced.isEmpty, request.fields["preview"] != nil {
+            change.warnings.append("One due date for several labs replaces the saved dates of \(listed(replaced)).")
+        }
         let path: String = request.address.path("labs")
         return try change.save(reason: "Labs or due dates changed", from: path, on: .labs)
             ?? .seeOther(path, notice: Change.labs)
+    }
+
+    /// The titles and old dates of labs that get a common date with others of their course, whose dates differed.
+    ///
+    /// It compares dates, because the page's script sends a course's date in the fields of its labs.
+    private func labsLosingOwnDate(in groups: [LabGroup], from old: [String: Int64], to new: [String: Int64])
+        -> [String]
+    {
+        var merged: Set<String> = []
+        for group in groups {
+            let labsByDate: [Int64?: [String]] = Dictionary(grouping: group.labs) { new[$0] }
+            for (date, labs) in labsByDate where date != nil {
+                let oldDates: [Int64?] = labs.map { old[$0] }
+                if Set(oldDates).count > 1 { merged.formUnion(labs) }
+            }
+        }
+        return request.catalogue.orderedLabs.compactMap { lab -> String? in
+            guard merged.contains(lab), let date = old[lab], date != new[lab] else { return nil }
+            return "“\(request.catalogue.title(ofLab: lab))” (\(request.dates.text(date)))"
+        }
     }
 
     /// A lab that is new to the class becomes Homework. The others keep their rules.
