@@ -23,28 +23,61 @@ extension ClassStore {
         }
     }
 
-    /// Makes a pack the class's current version, unless it has errors or ids that are taken.
+    /// Makes a pack the class's current version, unless it has errors or ids that are taken, or needs a confirmation.
     package func finishCheck(ofPack id: Int64, report: PackReport, clock: Int64) throws(StoreError) {
         try progress.write { db in
             guard let pack = try Self.packs(where: "id = ? AND state = 'pending'", [id], db).first else { return }
-            var report = report
-            for item in PackItem.all(in: report) {
-                if let conflict = try Self.conflict(of: item, in: pack, db) { report.add([conflict]) }
-            }
-            if report.hasErrors {
-                try db.execute(sql: "DELETE FROM pack_part WHERE pack = ?", arguments: [id])
-            } else {
-                try Self.prepare(for: pack, report, clock: clock, db)
-            }
-            let state: UploadedPack.State = report.hasErrors ? .rejected : .current
-            try db.execute(
-                sql: "UPDATE pack SET state = ?, report = ?, progress = NULL WHERE id = ?",
-                arguments: [state.rawValue, try JSONLine.encode(report), id])
-            guard state == .current else { return }
-            try Self.evictUnusedPacks(in: pack.classID, db)
-            // Its labs are now excluded from the other classes.
-            try DataStore.markSchedulesChanged(db)
+            try Self.decide(on: pack, report: report, clock: clock, db)
         }
+    }
+
+    /// Accepts a pack although it closes assigned labs.
+    package func confirmPack(_ id: Int64, clock: Int64) throws(StoreError) {
+        try progress.write { db in
+            guard let pack = try Self.packs(where: "id = ? AND state = 'unconfirmed'", [id], db).first,
+                let report = pack.report
+            else { return }
+            try Self.decide(on: pack, report: report, clock: clock, db)
+        }
+    }
+
+    /// The class's assigned labs that learners lose when a checked pack is accepted.
+    package func assignedLabs(droppedBy pack: UploadedPack) throws(StoreError) -> [String] {
+        try progress.read { db in try Self.assignedLabs(droppedBy: pack, report: pack.report ?? PackReport(), db) }
+    }
+
+    private static func assignedLabs(droppedBy pack: UploadedPack, report: PackReport, _ db: Database) throws
+        -> [String]
+    {
+        let assigned = try String.fetchSet(
+            db, sql: "SELECT lab FROM assignment WHERE class = ?", arguments: [pack.classID])
+        let earlier = try packs(where: "class = ? AND name = ? AND state = 'current'", [pack.classID, pack.name], db)
+        let labs: [String] = earlier.first?.report?.labs ?? []
+        return labs.filter { assigned.contains($0) && !report.labs.contains($0) }
+    }
+
+    private static func decide(on pack: UploadedPack, report: PackReport, clock: Int64, _ db: Database) throws {
+        var report = report
+        for item in PackItem.all(in: report) {
+            if let conflict = try conflict(of: item, in: pack, db) { report.add([conflict]) }
+        }
+        let state: UploadedPack.State
+        if report.hasErrors {
+            state = .rejected
+            try db.execute(sql: "DELETE FROM pack_part WHERE pack = ?", arguments: [pack.id])
+        } else if pack.state == .pending, try !assignedLabs(droppedBy: pack, report: report, db).isEmpty {
+            state = .unconfirmed
+        } else {
+            state = .current
+            try prepare(for: pack, report, clock: clock, db)
+        }
+        try db.execute(
+            sql: "UPDATE pack SET state = ?, report = ?, progress = NULL WHERE id = ?",
+            arguments: [state.rawValue, try JSONLine.encode(report), pack.id])
+        guard state == .current else { return }
+        try evictUnusedPacks(in: pack.classID, db)
+        // Its labs are now excluded from the other classes.
+        try DataStore.markSchedulesChanged(db)
     }
 
     /// Retires the earlier version, and records the ids.

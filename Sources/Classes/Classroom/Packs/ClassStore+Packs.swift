@@ -47,7 +47,7 @@ extension ClassStore {
         return bytes
     }
 
-    /// Stores a pack and queues it for its check. It takes the place of the class's last rejected upload.
+    /// Stores a pack and queues it for its check. It replaces the class's last upload that was not accepted.
     ///
     /// - Parameter taught: The classes that the uploader is an instructor of.
     /// - Returns: Its id, or that of the current version if that has the same bytes.
@@ -63,7 +63,8 @@ extension ClassStore {
         let digest = Data(HashFunction.sha256.hash(bytes).bytes).base64EncodedString()
         let (id, isNew) = try progress.write { db -> (Int64, Bool) in
             try db.execute(
-                sql: "DELETE FROM pack WHERE class = ? AND state IN ('receiving', 'rejected')", arguments: [classID])
+                sql: "DELETE FROM pack WHERE class = ? AND state IN ('receiving', 'unconfirmed', 'rejected')",
+                arguments: [classID])
             let known = try Self.packs(where: "class = ?", [classID], db)
             if let same = known.first(where: { $0.digest == digest && $0.state != .retired }) {
                 return (same.id, false)

@@ -10,6 +10,8 @@ package struct UploadedPack: Sendable, Hashable {
         case receiving
         /// Queued or being checked.
         case pending
+        /// It has passed its check, but would close an assigned lab, so an instructor must confirm it.
+        case unconfirmed
         /// Only its report is kept.
         case rejected
         /// The class's members have its labs.

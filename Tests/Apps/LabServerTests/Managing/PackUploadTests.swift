@@ -139,6 +139,25 @@ struct PackUploadTests {
         #expect(results.map(\.points) == [4])
     }
 
+    @Test("A version without an assigned lab waits for a confirmation, and one without another lab does not")
+    func droppedLab() async throws {
+        let (learner, second) = (try managed.add("Learner 07"), "/labs/mine/second")
+        let lab = ManagedSite.lab("Second title")
+        try await managed.upload(pack: ManagedSite.pack(["mine/second.md": lab]))
+        try await managed.upload(pack: ManagedSite.pack(["mine/second.md": lab, "mine/draft.md": lab]), isHidden: true)
+        #expect(try await managed.upload(pack: ManagedSite.pack(["mine/second.md": lab])).body.contains("Available"))
+
+        let question = try await managed.upload(pack: ManagedSite.pack())
+        #expect(question.body.contains("does not have the assigned lab “Second title”."))
+        try await managed.post(managed.latestPack, ["do": "remove"])
+        #expect(try managed.classes.packs(in: managed.classID).last?.state == .current)
+        try await managed.upload(pack: ManagedSite.pack())
+        #expect(try await managed.get(second, as: learner).status == 200)
+        try await managed.post(managed.latestPack, ["do": "confirm"])
+        #expect(try await managed.get(second, as: learner).status == 404)
+        #expect(try await managed.get(Self.first, as: learner).status == 200)
+    }
+
     @Test("A copy of a class has its packs, and work in another version of a pack does not count there")
     func copiedAndChanged() async throws {
         let (learner, administrator) = (try managed.add("Learner 07"), managed.administrator)

@@ -54,6 +54,7 @@ extension UploadedPack {
     var tag: Markup {
         switch state {
         case .receiving, .pending: "<span class=\"tag on\">Being checked</span>"
+        case .unconfirmed: "<span class=\"tag bad\">Needs confirmation</span>"
         case .rejected: "<span class=\"tag bad\">Not accepted</span>"
         case .current: "<span class=\"tag good\">Available</span>"
         case .retired: "<span class=\"tag\">Replaced</span>"

@@ -14,6 +14,8 @@ struct PackPage {
     /// The other accepted versions, newest first.
     private let others: [UploadedPack]
     private let regrades: RegradeNotice
+    /// The assigned labs that an unconfirmed pack would close.
+    private let closedLabs: [String]
 
     init(_ pack: UploadedPack, _ request: ClassRequest) throws {
         (self.pack, self.request) = (pack, request)
@@ -22,6 +24,7 @@ struct PackPage {
         regrades = try RegradeNotice(
             labs.flatMap { try StoredWork(of: pack.classID, in: request.classes, lab: $0).attempts }, in: schedule,
             grader: request.grader, for: request.membership)
+        closedLabs = try request.classes.assignedLabs(droppedBy: pack)
         others = try request.classes.packs(in: pack.classID).reversed().filter {
             $0.name == pack.name && $0.id != pack.id && ($0.state == .current || $0.state == .retired)
         }
@@ -31,7 +34,13 @@ struct PackPage {
     private var report: PackReport { pack.report ?? PackReport() }
 
     func html(notice: Notice?) -> String {
-        let content: Markup = pack.state == .current ? accepted : pack.state == .pending ? pending : rejected
+        let content: Markup =
+            switch pack.state {
+            case .receiving, .pending: pending
+            case .unconfirmed: unconfirmed
+            case .rejected: rejected
+            case .current, .retired: accepted
+            }
         return request.frame(.labs).page(
             pack.name, script: pack.state == .pending ? ReplayMeter.script : nil, notice: notice,
             """
@@ -67,6 +76,24 @@ struct PackPage {
             <progress class="meter" aria-labelledby="replaying" value="\(done)" max="\(progress.total + 1)"></progress>
             <p>\(status)</p>
             """
+    }
+
+    private var unconfirmed: Markup {
+        let titles: [String] = closedLabs.map { "\u{201C}\(request.catalogue.title(ofLab: $0))\u{201D}" }
+        let labs: String = inflected("lab", for: titles.count)
+        let warning: Markup = """
+            <p class="notice">\(pack.fileName) does not have the assigned \(labs) \(listed(titles)). Learners would
+              lose access, even if they are working there. Their work and grades are kept.</p>
+            """
+        return .box(
+            "Replace the pack \u{201C}\(pack.name)\u{201D}?",
+            """
+            \(if: !titles.isEmpty, warning)
+            <p>Nothing has changed for the class yet. To keep the labs of both versions, put them into one pack, or
+              give the new one another name with <code>shardlab pack --name</code>.</p>
+            <div class="buttons">\(PackForm.button(.confirm, "Replace", style: "main danger", for: pack))
+              \(PackForm.button(.remove, "Discard this upload", for: pack))</div>
+            """)
     }
 
     private var rejected: Markup {

@@ -13,7 +13,7 @@ import SystemIO
 /// Uploading, downloading and removing the packs of a class.
 struct PackRoutes: Sendable {
     enum Action: String {
-        case choose, remove
+        case choose, confirm, remove
     }
 
     private let services: SiteServices
@@ -118,9 +118,12 @@ struct PackRoutes: Sendable {
             return try Decision(request: request, reason: "Lab assigned", path: path, tab: .labs).make {
                 try request.classes.assign(request.catalogue.homework(labs, in: courses), to: request.labClass)
             } ?? .seeOther(path, notice: Change.packChosen)
+        case (.confirm, .unconfirmed):
+            try request.classes.confirmPack(pack.id, clock: request.now)
+            return .seeOther(request.address.pack(pack.id))
         case (.remove, .current) where !request.fields.isConfirmed:
             return request.frame(.labs).ask(PackForm.removal(of: pack, request))
-        case (.remove, .current), (.remove, .pending), (.remove, .rejected):
+        case (.remove, .current), (.remove, .pending), (.remove, .unconfirmed), (.remove, .rejected):
             try request.classes.removePack(pack.id, clock: request.now)
             // If the pack is being checked, the job then notices that it is gone.
             if pack.state == .pending { jobs.submit(checks.job) }
