@@ -81,3 +81,17 @@ def test_a_changed_script_waits_too(program, serve):
         Visitor(first.port).sign_in(first.instructor_link).post(f"{DASHBOARD}/load/{LAB}")
         time.sleep(RESCAN_SECONDS)
         assert "new" in Learner("Cy").enter(second).evaluate("db.seeds.findOne()._id")
+
+
+def test_adding_a_pack_that_drops_an_assigned_lab_needs_a_confirmation(program, data, serve):
+    for week in (1, 2):
+        (program.folder / "sources/db").mkdir(parents=True, exist_ok=True)
+        (program.folder / f"sources/db/week{week}.md").write_text(LAB_TEXT)
+        program.output("pack", f"sources/db/week{week}.md", "--name", "db", "-o", f"week{week}.labs")
+    for week in (2, 1):
+        program.output("add", f"week{week}.labs", "--data-dir", data)
+    with serve("--workers", 1) as server:
+        instructor = Visitor(server.port).sign_in(server.instructor_link)
+        instructor.post(f"{DASHBOARD}/labs", {"do": "save", "lab": "db/week1"})
+        assert "the assigned lab db/week1" in program.run("add", "week2.labs", "--data-dir", data).stderr
+        assert "removed  db/week1" in program.output("add", "week2.labs", "--data-dir", data, "--yes")
