@@ -73,7 +73,7 @@ def test_reports_point_into_it(author):
 def test_it_is_packed_installed_and_copied(author, program):
     author.run("pack", "shop/a")
     (program.folder / "labs").rename(program.folder / "sources")
-    author.run("add", "shop.labs")
+    author.run("add", "shop-a.labs")
     assert "two at once" in subjects(program, "shop/a")
     author.run("new", "mine/b", "--from", "shop/a")
     assert author.read("labs/mine/b.test.md") == TESTS

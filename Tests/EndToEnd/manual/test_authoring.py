@@ -101,8 +101,8 @@ def test_each_step_of_the_reference_passes_the_strict_tests(program, step):
 def test_the_smallest_lab_is_packed_installed_and_copied(program):
     for name in "ab":
         save(program, example("reference/LabFormat.md", "title: A Third Shard"), f"project/labs/mine/{name}.md")
-    assert "--name" in program.run("pack", "mine/a", "--labs", "project").stderr
-    program.output("add", "mine.labs", "--data-dir", "class")
+        program.output("pack", f"mine/{name}", "--labs", "project")
+        program.output("add", f"mine-{name}.labs", "--data-dir", "class")
     for command in (["lint"], ["test"], ["new", "other/copy", "--from"]):
         assert program.run(*command, "mine/a").returncode == 2
         program.output(*command, "mine/a", "--data-dir", "class")

@@ -43,6 +43,14 @@ import Testing
         #expect(throws: PlainError.self) { try self.store.remove("..") }
     }
 
+    @Test func aPackReplacesOneWhoseLabsItHasAndKeepsItsEditions() throws {
+        try install("t", ["t/a.md": "1"])
+        try install("t", ["t/a.md": "2"])
+        #expect(try install("t-a", ["t/a.md": "3"]).absorbedPacks == ["t"])
+        #expect(store.entries().map(\.name) == ["t-a"])
+        #expect(store.replacedFolders().map { $0.file("t/a.md")?.bytes } == [Array("2".utf8), Array("1".utf8)])
+    }
+
     @Test(arguments: [
         ("t/a.md", "t/a"), ("courses/c.md", "courses/c"), ("u/enhancements.md", "t.more"),
     ])

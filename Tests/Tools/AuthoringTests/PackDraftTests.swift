@@ -86,11 +86,11 @@ import Testing
         #expect(found.map(\.message) == ["The file has 200 KiB, more than the limit of 128 KiB"])
     }
 
-    @Test func onlyAPartOfATopicHasAnAmbiguousName() throws {
-        #expect(try PackDraft("shop/first", in: workspace.library).hasAmbiguousName)
-        #expect(try !PackDraft("shop/first", name: "shop", in: workspace.library).hasAmbiguousName)
-        #expect(try !PackDraft("ops", in: workspace.library).hasAmbiguousName)
-        try workspace.save("web/only.md")
-        #expect(try !PackDraft("web/only", in: workspace.library).hasAmbiguousName)
+    @Test func aLabIsNamedAfterItselfAndAFolderAfterItsTopic() throws {
+        let file = try workspace.save("web/only.md")
+        for argument in ["web/only", file] {
+            #expect(try PackDraft(argument, in: workspace.library).pack?.name == "web-only")
+        }
+        #expect(try PackDraft(workspace.labs + "/web", in: workspace.library).pack?.name == "web")
     }
 }

@@ -58,8 +58,11 @@ extension ClassStore {
 
     private static func decide(on pack: UploadedPack, report: PackReport, clock: Int64, _ db: Database) throws {
         var report = report
+        let replaced = try packs(where: "class = ? AND state = 'current'", [pack.classID], db).filter {
+            $0.isVersion(ofPackNamed: pack.name, with: report)
+        }
         for item in PackItem.all(in: report) {
-            if let conflict = try conflict(of: item, in: pack, db) { report.add([conflict]) }
+            if let conflict = try conflict(of: item, in: pack, replacing: replaced, db) { report.add([conflict]) }
         }
         let state: UploadedPack.State
         if report.hasErrors {
@@ -69,7 +72,8 @@ extension ClassStore {
             state = .unconfirmed
         } else {
             state = .current
-            try prepare(for: pack, report, clock: clock, db)
+            for earlier in replaced { try retire(earlier, keeping: report.labs, clock: clock, db) }
+            try recordIDs(of: pack, report: report, db)
         }
         try db.execute(
             sql: "UPDATE pack SET state = ?, report = ?, progress = NULL WHERE id = ?",
@@ -80,11 +84,7 @@ extension ClassStore {
         try DataStore.markSchedulesChanged(db)
     }
 
-    /// Retires the earlier version, and records the ids.
-    private static func prepare(for pack: UploadedPack, _ report: PackReport, clock: Int64, _ db: Database) throws {
-        for earlier in try packs(where: "class = ? AND name = ? AND state = 'current'", [pack.classID, pack.name], db) {
-            try retire(earlier, keeping: report.labs, clock: clock, db)
-        }
+    private static func recordIDs(of pack: UploadedPack, report: PackReport, _ db: Database) throws {
         for item in PackItem.all(in: report) {
             try db.execute(
                 sql: "INSERT INTO pack_item (pack, kind, item, logic) VALUES (?, ?, ?, ?)",
@@ -97,8 +97,9 @@ extension ClassStore {
 
     /// Work on a lab counts for every class that has its id, and their staff can read it. So an id that classes have used
     /// is reserved for their instructors, and for uploads of the same file.
-    private static func conflict(of item: PackItem, in pack: UploadedPack, _ db: Database) throws -> PackReport.Finding?
-    {
+    private static func conflict(
+        of item: PackItem, in pack: UploadedPack, replacing replaced: [UploadedPack], _ db: Database
+    ) throws -> PackReport.Finding? {
         let holders = try Row.fetchAll(
             db,
             sql: "SELECT class, name, digest, state FROM pack JOIN pack_item ON pack = id WHERE kind = ? AND item = ?",
@@ -107,9 +108,11 @@ extension ClassStore {
         for row in holders {
             let (classID, name): (ClassID, String) = (try row.decode(atIndex: 0), try row.decode(atIndex: 1))
             let (digest, state): (String, String) = (try row.decode(atIndex: 2), try row.decode(atIndex: 3))
-            if classID == pack.classID, name != pack.name, state == UploadedPack.State.current.rawValue {
+            let isReplaced = replaced.contains { $0.name == name }
+            if classID == pack.classID, !isReplaced, state == UploadedPack.State.current.rawValue {
                 return item.finding(
-                    "is already in this class's pack \u{201C}\(name)\u{201D}. Remove that pack, or rename the file.")
+                    "is already in this class's pack \u{201C}\(name)\u{201D}. "
+                        + "Put the labs of both into one pack, or rename the file.")
             }
             isAllowed = isAllowed || pack.uploaderClasses.contains(classID) || digest == pack.digest
         }

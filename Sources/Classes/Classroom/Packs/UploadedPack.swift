@@ -57,6 +57,13 @@ package struct UploadedPack: Sendable, Hashable {
         let isLegacy: Bool = try row.decode(forColumn: "is_legacy")
         origin = isLegacy ? .before14 : (report ?? PackReport()).origin ?? .release14
     }
+
+    /// Whether this accepted pack is a version of another: it has that name, or only labs and courses of that report.
+    package func isVersion(ofPackNamed name: String, with other: PackReport) -> Bool {
+        guard name != self.name else { return true }
+        guard let report else { return false }
+        return Set(report.labs).isSubset(of: other.labs) && Set(report.courses).isSubset(of: other.courses)
+    }
 }
 
 /// The packs of a class at one time. Equal values imply equal contents, so it can be a cache key.

@@ -15,6 +15,10 @@ extension InstalledPacks {
         do {
             for (file, bytes) in pack.contents { try Self.write(bytes, to: "\(scratchPath)/\(file)") }
             try publish(pack.name)
+            // Work in their editions is still graded.
+            for edition in change.absorbedPacks.flatMap(editionPaths) {
+                try Self.move(edition, to: newReplacedPath(of: pack.name))
+            }
         } catch {
             throw cannotChange(error)
         }

@@ -35,7 +35,7 @@ extension InstalledPacks {
     }
 
     /// Oldest first.
-    private func editionPaths(of name: String) -> [String] {
+    func editionPaths(of name: String) -> [String] {
         let paths = replacedNumbers(of: name).map { "\(replacedPath)/\(name)/\($0)" } + [path(of: name)]
         return paths.filter { FileFacts($0)?.kind == .folder }
     }

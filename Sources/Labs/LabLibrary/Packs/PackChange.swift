@@ -14,6 +14,8 @@ package struct PackChange: Sendable, Equatable {
     package var removed: [String] = []
     /// Enhancement files, images, data files and scripts that were added, changed or removed.
     package var otherFiles: [String] = []
+    /// The packs with other names that it replaces, because it has all their ids.
+    package var absorbedPacks: [String] = []
 
     init(from old: Pack?, to new: Pack) {
         let (before, after) = (old?.folder.documentIDs() ?? [], new.folder.documentIDs())
@@ -31,18 +33,22 @@ package struct PackChange: Sendable, Equatable {
 extension InstalledPacks {
     /// What `install` would do.
     ///
-    /// - Throws: an error if another pack of this data folder has one of the pack's ids.
+    /// - Throws: an error if the pack has some of the ids of another pack in this data folder, but not all.
     package func change(for pack: Pack) throws(PlainError) -> PackChange {
         let ids = pack.folder.allIDs()
+        var change = PackChange(from: self.pack(named: pack.name), to: pack)
         for other in folders() where other.origin != pack.folder.origin {
             let taken = Set(other.allIDs())
             let shared = ids.filter(taken.contains)
             guard let name = other.origin.pack, !shared.isEmpty else { continue }
-            throw PlainError(
-                "Cannot add the pack \(pack.name): the installed pack \(name) also has \(Self.abridged(shared)). Remove \(name) first, or use other ids."
-            )
+            guard taken.isSubset(of: ids) else {
+                throw PlainError(
+                    "Cannot add the pack \(pack.name): the installed pack \(name) also has \(Self.abridged(shared)). "
+                        + "Put the labs of both into one pack, or use other ids.")
+            }
+            change.absorbedPacks.append(name)
         }
-        return PackChange(from: self.pack(named: pack.name), to: pack)
+        return change
     }
 
     /// Shortens a list of more than five ids: "a, b, c, d and 4 more".

@@ -10,15 +10,12 @@ package struct PackDraft {
     package private(set) var diagnostics: [Diagnostic]
     /// The bundled labs that it refers to, sorted.
     package let bundledLabs: [String]
-    /// Whether it has its topic's name by default, as a pack of the topic's other labs would.
-    package let hasAmbiguousName: Bool
     /// One for each lab that still has text of the template.
     package let warnings: [String]
 
-    /// - Parameter name: Defaults to the course's name.
+    /// - Parameter name: Defaults to the name of the lab, the course or the topic.
     package init(_ argument: String?, name: String? = nil, in library: LabSearchPath) throws(AuthoringError) {
         let source = try PackSource(argument, in: library)
-        let isNamed = name != nil || source.roots.contains { $0.hasPrefix(LabsFolder.courses + "/") }
         let name = name ?? source.defaultName
         // An installed version of this pack is replaced, so the new one cannot refer to it.
         let searchPath = LabSearchPath(folders: source.library.folders.filter { $0.origin != .pack(name) })
@@ -30,8 +27,6 @@ package struct PackDraft {
             return
                 "\(path) still has the template's placeholder text \"\(LabTemplate.placeholder)\". Replace it before you share the pack."
         }
-        hasAmbiguousName =
-            !isNamed && source.folder.ids().contains { $0.hasPrefix(name + "/") && selection.files[$0 + ".md"] == nil }
         // Lint and the folder may spell the path to the folder differently.
         diagnostics = try LintPaths.diagnostics(of: source.folder, in: searchPath).filter {
             selection.documents.contains($0.origin.split(separator: "/").suffix(2).joined(separator: "/"))

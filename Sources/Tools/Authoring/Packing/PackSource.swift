@@ -9,6 +9,8 @@ struct PackSource {
     let roots: [String]
     /// The search path, with `folder` as the user's labs folder.
     let library: LabSearchPath
+    /// Whether the argument is one file. A folder with one lab keeps its name when it gets more.
+    private var isFile: Bool = false
 
     /// Without an argument, all of the user's labs and courses.
     init(_ argument: String?, in library: LabSearchPath) throws(AuthoringError) {
@@ -21,7 +23,7 @@ struct PackSource {
         // in a slash.
         let named = library.file(named: argument)
         if let (folder, file) = named, folder.origin == .own {
-            self.init(folder, roots: [file], in: library)
+            self.init(folder, file: file, in: library)
         } else if LabFolderFiles.isFolder(argument) {
             let files = LabFolderFiles(argument)
             let folder = Self.folder(at: files.root)
@@ -33,7 +35,7 @@ struct PackSource {
         } else if argument.hasSuffix(".md"), FileFacts(argument) != nil {
             let file = URL(filePath: argument).absoluteURL.standardizedFileURL
             let folder = Self.folder(at: LabFolderFiles.parent(LabFolderFiles.parent(argument)))
-            self.init(folder, roots: [file.pathComponents.suffix(2).joined(separator: "/")], in: library)
+            self.init(folder, file: file.pathComponents.suffix(2).joined(separator: "/"), in: library)
         } else if let (folder, _) = named {
             throw .notOwn(argument, pack: folder.origin.pack)
         } else {
@@ -47,11 +49,20 @@ struct PackSource {
         (self.folder, self.roots, self.library) = (folder, roots, library.replacingOwn(with: folder))
     }
 
-    /// The name of the only course or topic, else of the project's folder.
+    private init(_ folder: LabsFolder, file: String, in library: LabSearchPath) {
+        self.init(folder, roots: [file], in: library)
+        isFile = true
+    }
+
+    /// The name of the lab, such as `db-week1`, or of the only course or topic, else of the project's folder.
     var defaultName: String {
         let root = URL(filePath: folder.location).absoluteURL.standardizedFileURL
         let project = root.lastPathComponent == "labs" ? root.deletingLastPathComponent() : root
         let named = LabsFolder(name: "", files: Dictionary(roots.map { ($0, []) }) { first, _ in first })
+        if isFile, let lab = named.ids().first {
+            let name = OutputFile.name(of: [lab])
+            if name.utf8.count <= PackLimits.maxNameBytes { return name }
+        }
         return Pack.defaultName(for: named, fallback: project.lastPathComponent)
     }
 

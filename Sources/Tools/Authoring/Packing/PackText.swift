@@ -20,13 +20,16 @@ package enum PackText {
 
     package static func installed(_ change: PackChange, of pack: Pack) -> [String] {
         if change.isUnchanged { return ["The pack \(pack.name) is already up to date."] }
+        let absorbed: [String] = change.absorbedPacks.map { "It replaces the pack \($0)." }
         if change.isNew {
-            return ["Added the pack \(pack.name), with \(contents(pack))."] + change.added.map { "  " + $0 }
+            let added: [String] = change.added.map { "  " + $0 }
+            return ["Added the pack \(pack.name), with \(contents(pack))."] + added + absorbed
         }
         let groups: [(String, [String])] = [
             ("added  ", change.added), ("changed", change.updated + change.otherFiles), ("removed", change.removed),
         ]
-        return ["Updated the pack \(pack.name)."] + groups.flatMap { word, ids in ids.map { "  \(word)  \($0)" } }
+        let changes: [String] = groups.flatMap { word, ids in ids.map { "  \(word)  \($0)" } }
+        return ["Updated the pack \(pack.name)."] + changes + absorbed
     }
 
     /// The commands that open an installed pack.

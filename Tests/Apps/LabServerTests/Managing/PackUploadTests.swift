@@ -191,8 +191,20 @@ struct PackUploadTests {
         #expect(try await managed.upload(pack: changed, to: second.id).body.contains("Second title"))
         #expect(try await managed.get(Self.first, as: learner).body.contains("Secret title"))
         #expect(try await managed.upload(pack: changed, to: third.id, as: colleague).body.contains("Second title"))
-        page = try await managed.upload(pack: ManagedSite.pack(named: "another"))
-        #expect(page.body.contains("Remove that pack"))
+        page = try await managed.upload(pack: ManagedSite.pack(["courses/mine.md": nil], named: "another"))
+        #expect(page.body.contains("Put the labs of both into one pack"))
+    }
+
+    @Test("A pack replaces one with another name whose labs it has, and the assignments stay")
+    func renamed() async throws {
+        let learner = try managed.add("Learner 07")
+        try await managed.upload(pack: ManagedSite.pack(["courses/mine.md": nil]))
+        let files: [String: String?] = ["courses/mine.md": nil, "mine/first.md": ManagedSite.lab("Second title")]
+        let page = try await managed.upload(pack: ManagedSite.pack(files, named: "mine-first"), isHidden: true)
+        #expect(page.body.contains("Earlier versions"))
+        #expect(try managed.classes.packs(in: managed.classID).map(\.state) == [.retired, .current])
+        #expect(try managed.schedule.contains("mine/first"))
+        #expect(try await managed.get(Self.first, as: learner).body.contains("Second title"))
     }
 
     @Test("Its labs can be chosen for a class that has only some")

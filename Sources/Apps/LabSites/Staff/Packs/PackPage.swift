@@ -26,7 +26,8 @@ struct PackPage {
             grader: request.grader, for: request.membership)
         closedLabs = try request.classes.assignedLabs(droppedBy: pack)
         others = try request.classes.packs(in: pack.classID).reversed().filter {
-            $0.name == pack.name && $0.id != pack.id && ($0.state == .current || $0.state == .retired)
+            guard $0.id != pack.id, $0.state == .current || $0.state == .retired else { return false }
+            return $0.isVersion(ofPackNamed: pack.name, with: pack.report ?? PackReport())
         }
     }
 

@@ -41,7 +41,7 @@ struct Add: ParsableCommand {
         if !yes { try confirmDropping(library.packStores[0].change(for: pack).removed, of: pack) }
         let change = try library.packStores[0].install(pack)
         try Console.printClean(PackText.installed(change, of: pack) + PackText.start(pack, dataOptions: data.arguments))
-        for warning in PackText.hiddenIDs(of: pack, in: library) { Console.warn(warning) }
+        for warning in PackText.hiddenIDs(of: pack, in: try labs.searchPath(data)) { Console.warn(warning) }
     }
 
     /// Throws if a running class has assigned one of the labs, unless the user agrees at a terminal.

@@ -26,7 +26,9 @@ struct PackCommand: ParsableCommand {
     var output: String?
 
     @Option(
-        help: "The pack's name. Adding a pack replaces the one with the same name. Defaults to the course or topic.")
+        help: """
+            The pack's name. Adding a pack replaces the one with the same name. Defaults to the lab, course or topic.
+            """)
     var name: String?
 
     @OptionGroup var labs: LabsOptions
@@ -49,12 +51,5 @@ struct PackCommand: ParsableCommand {
         let (path, bytes) = try pack.write(to: output)
         try Console.printClean(PackText.written(pack, to: path, bytes: bytes, bundledLabs: draft.bundledLabs))
         for warning in draft.warnings { Console.warn(warning) }
-        if draft.hasAmbiguousName {
-            Console.warn(
-                """
-                A pack of this topic's other labs is also named \(pack.name), and adding one replaces the other. \
-                To keep both, choose a name with --name.
-                """)
-        }
     }
 }
