@@ -66,6 +66,8 @@ struct ConfirmationTests {
     }
 
     @Test func endingWarnsOfWorkThatWillBeMissed() async throws {
+        try lab.assign(.homework) { $0.due = nil }
+        #expect(try await site.post(site.path("settings"), ["do": "end"]).body.contains("No grade changes."))
         try lab.assign(.homework) { $0.due = WallTime.now() + 600 }
         let question = try await site.post(site.path("settings"), ["do": "end"])
         #expect(question.body.contains("will close early, and 1 learner without a grade will get 0."))

@@ -84,7 +84,7 @@ struct WrittenPointsTests {
 
     @Test func endingTheClassWarnsOfWhatItCutsShort() async throws {
         func question() async throws -> Site.Answer { try await site.post(site.path("settings"), ["do": "end"]) }
-        #expect(try await question().body.contains("No grade changes."))
+        #expect(try await question().body.contains("will close early"))
         try await sit()
         let during: String = try await question().body
         #expect(during.contains("1 learner is sitting the exam") && during.contains("1 written answer without a grade"))
