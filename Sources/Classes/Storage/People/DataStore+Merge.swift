@@ -79,12 +79,11 @@ extension DataStore {
                 UPDATE exam_start SET started = other.started FROM exam_start AS other
                 WHERE exam_start.person = :target AND other.person = :source AND other.class = exam_start.class
                     AND other.exam = exam_start.exam AND other.started < exam_start.started;
-                DELETE FROM practice_start WHERE person IN (:source, :target) AND NOT EXISTS (
-                    SELECT 1 FROM assignment WHERE assignment.class = practice_start.class
-                        AND assignment.lab = practice_start.lab AND graded_since <= started);
-                UPDATE practice_start SET started = other.started FROM practice_start AS other
+                UPDATE practice_start SET started = other.started
+                FROM practice_start AS other JOIN assignment USING (class, lab)
                 WHERE practice_start.person = :target AND other.person = :source AND other.class = practice_start.class
-                    AND other.lab = practice_start.lab AND other.started < practice_start.started;
+                    AND other.lab = practice_start.lab AND other.started >= graded_since
+                    AND practice_start.started NOT BETWEEN graded_since AND other.started;
                 UPDATE member SET roster_key = COALESCE(NULLIF(member.roster_key, '?'), other.roster_key, member.roster_key)
                 FROM member AS other
                 WHERE member.person = :target AND other.person = :source AND other.class = member.class
