@@ -118,10 +118,12 @@ struct DataFileTests {
         #expect(Set(editions).count == editions.count)
     }
 
-    @Test("Texts are encoded with the hashes of their files, and without files as in earlier releases")
+    @Test("Texts are encoded with the hashes of their files, if they have any")
     func encoding() throws {
         let plain = LogicTexts(path: "p.md", lab: "", enhancements: [])
-        #expect(try JSONLine.encode(plain) == #"{"enhancements":[],"lab":"","path":"p.md"}"#)
+        #expect(
+            try JSONLine.encode(plain)
+                == #"{"enhancements":[],"lab":"","origin":\#(plain.origin.rawValue),"path":"p.md"}"#)
         let lab = try #require(parsed().lab)
         let json = try JSONLine.encode(
             LogicTexts(path: lab.path, lab: Self.text, enhancements: [], files: lab.attachedFiles))
