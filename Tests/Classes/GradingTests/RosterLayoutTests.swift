@@ -1,5 +1,7 @@
 import Classroom
+import Foundation
 import Grading
+import TestSupport
 import Testing
 
 @Suite("A roster's columns are recognised by the words of their titles")
@@ -16,6 +18,7 @@ struct RosterLayoutTests {
         "UIN\tLAST_NAME\tFIRST_NAME\tMIDDLE_NAME\n101\tA\tLearner\tX\n102\tB\tLearner\t",
         "Class list,,\nName:,Databases,\n,,\nNo.,Student #,Student's name\n1,101,Learner A\n2,102,Learner B",
         "sep=;\nName;Vorname;Matrikel-Nr.\nA;Learner;101\nB;Learner;102",
+        "Nombre,Primer apellido,ID\nLearner,A,101\nLearner,B,102", "Nom,Prénom(s),ID\nA,Learner,101\nB,Learner,102",
         "Name,Surname,Student No.\nLearner,A,101\nLearner,B,102",
         "Name,First name,StudentID\nLearner A,Learner,101\nLearner B,Learner,102",
         "Course Name,Advisor Name,Advisor Email,Name of Student,EMPLID\n"
@@ -50,6 +53,20 @@ struct RosterLayoutTests {
         ])
     func refusesAmbiguousNames(layout: String) {
         #expect(failure { try roster(layout) }.hasPrefix("Cannot tell which column of list.csv has the names."))
+    }
+
+    @Test("A title that earlier releases did not know leaves the key of a stored match as it is")
+    func storedKey() throws {
+        let entries = try roster("First name,Last name,UID,Username\nLearner,A,101,first").entries
+        #expect(entries.map(\.key) == ["first"])
+    }
+
+    @Test("Choosing an identifier keeps the columns that Canvas needs")
+    func canvasIdentifier() throws {
+        let folder = try temporaryFolder()
+        let file = folder.appending(path: "export.csv")
+        try Data("Student,ID,SIS Login ID,Section\nLearner A,101,first,One".utf8).write(to: file)
+        #expect(try Roster(path: file.path, idColumns: ["SIS Login ID"]).platform == .canvas)
     }
 
     @Test("A Moodle export with unknown titles that an earlier release stored keeps its people")

@@ -13,8 +13,10 @@ extension Roster {
         }
         let data = try? file.read(upToCount: Self.maxFileBytes + 1)
         let table = try RosterTable(bytes: Array(data ?? Data()), name: path, maxBytes: Self.maxFileBytes)
+        // Canvas needs its own identifiers for the import.
+        let replacesIdentifiers = !idColumns.isEmpty && table.header.platform != .canvas
         var roles: [ColumnRole?] = table.roles.map { role in
-            let isReplaced = role == .identifier ? !idColumns.isEmpty : !nameColumns.isEmpty
+            let isReplaced = role == .identifier ? replacesIdentifiers : !nameColumns.isEmpty
             return isReplaced ? nil : role
         }
         let nameRoles: [ColumnRole] = nameColumns.count == 1 ? [.fullName] : [.givenName, .familyName]

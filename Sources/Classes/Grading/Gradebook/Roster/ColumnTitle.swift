@@ -47,13 +47,15 @@ enum ColumnTitle: Hashable {
 
     private static let givenNames: [String] = [
         "first", "first name", "first names", "given name", "given names", "forename", "forenames", "vorname", "prénom",
-        "nombres", "voornaam", "imię", "förnamn", "fornavn", "etunimi", "křestní jméno", "keresztnév", "prenume", "ad",
+        "vorname(n)", "prénom(s)", "nombres", "voornaam", "imię", "förnamn", "fornavn", "etunimi", "křestní jméno",
+        "keresztnév", "prenume", "ad",
         "adı", "nama depan", "όνομα", "имя", "ім'я", "名", "名字", "الاسم الأول", "שם פרטי",
     ]
 
     private static let familyNames: [String] = [
         "last", "last name", "surname", "family name", "nachname", "familienname", "nom de famille", "apellido",
-        "apellidos", "cognome", "cognoms", "sobrenome", "apelido", "achternaam", "nazwisko", "efternamn", "efternavn",
+        "apellidos", "primer apellido", "apellido 1", "apellido paterno", "cognome", "cognoms", "sobrenome", "apelido",
+        "achternaam", "nazwisko", "efternamn", "efternavn",
         "etternavn", "sukunimi", "příjmení", "vezetéknév", "soyad", "soyadı", "nama belakang", "nama akhir", "επώνυμο",
         "επίθετο", "фамилия", "прізвище", "姓", "姓氏", "성", "الاسم الأخير", "اسم العائلة", "שם משפחה",
     ]

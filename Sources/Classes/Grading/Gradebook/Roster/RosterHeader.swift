@@ -85,7 +85,7 @@ struct RosterHeader: Sendable {
     }
 
     private func findIdentifiers() -> [Int] {
-        let titled = columns(titled: .role(.identifier))
+        let titled = keyColumnsFirst(columns(titled: .role(.identifier)))
         // An address that most rows share is somebody else's, such as an advisor's.
         let untitled = columns(titled: nil).lazy.filter { column in
             let values = cells(in: column)
