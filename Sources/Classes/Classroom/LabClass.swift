@@ -36,6 +36,11 @@ package struct LabClass: Sendable, Hashable {
     /// Its deletion is running, or was interrupted. Such a class has also ended.
     package internal(set) var isBeingDeleted: Bool
     private let secret: String
+    /// When a release up to 0.14.0 ended it.
+    private let legacyEnded: Int64?
+
+    /// False if a release up to 0.14.0 ended it, whose grades stay as they were.
+    package var endClosesOpenLabs: Bool { ended != legacyEnded }
 
     /// Stored in place of the admission, where every release reads it as `closed`.
     private static let deletionMark = "deleting"
@@ -55,6 +60,7 @@ package struct LabClass: Sendable, Hashable {
         awaitsRules = try row.decode(forColumn: "awaits_rules")
         created = try row.decode(forColumn: "created")
         secret = try row.decode(forColumn: "secret")
+        legacyEnded = try row.decode(forColumn: "legacy_ended")
     }
 
     /// Salts the seeds of a learner's new attempts, so that playing under the same name elsewhere reveals nothing.

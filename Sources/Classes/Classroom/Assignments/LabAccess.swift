@@ -163,6 +163,8 @@ package struct LabAccess: Sendable, Hashable, Codable {
         guard let own = learnerEnrolment else { return nil }
         if own.hasEnded { return .other("The class \(own.className) has ended.") }
         guard let opens = own.assignment.opens, now < opens, own.sitting == nil else { return nil }
+        // A platform's column does not have the opening date of a learner whose own dates are earlier.
+        if opens == own.assignment.platformOpens, let due = own.cutoffs.due, due <= opens { return nil }
         return .other("This lab opens on \(own.dates.text(opens)).")
     }
 

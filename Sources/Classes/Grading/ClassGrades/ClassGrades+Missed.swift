@@ -25,7 +25,7 @@ extension ClassGrades {
         guard let ended = schedule.labClass.ended, ended <= now else { return closes < now }
         let examOpens: Int64? = schedule.exams[lab].map { ExamSitting($0, of: person, in: schedule).opens }
         let opens: Int64 = examOpens ?? schedule.rules(of: lab)?.opens ?? .min
-        return closes < ended || opens <= ended
+        return closes < ended || (schedule.labClass.endClosesOpenLabs && opens <= ended)
     }
 
     /// The gradebook with each row's missed work, and the grades of earlier files that no longer apply.

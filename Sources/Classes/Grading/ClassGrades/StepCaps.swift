@@ -33,7 +33,8 @@ struct StepCaps {
         else { return nil }
         let since = schedule.gradedSince[lab] ?? .max
         // Giving up in an earlier term does not limit a learner who repeats the course.
-        let start = assignment.opens ?? schedule.labClass.created
+        let ownOpening: Int64? = assignment.opens == assignment.platformOpens ? nil : assignment.opens
+        let start = ownOpening ?? schedule.labClass.created
         let recent = part.attempts.filter { $0.isInClass || $0.status.lastInput ?? .min >= start }
         self.rules = rules
         gradedSince = since

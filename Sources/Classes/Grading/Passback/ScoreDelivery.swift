@@ -131,6 +131,8 @@ final class ScoreDelivery: Sendable {
         case .nothing:
             // An empty override in Moodle hides our score. Canvas does not report a grade that precedes our first score.
             return queued.isForMoodle && queued.wasSent && !queued.isConfirmed ? nil : .sent
+        case .unreadable where queued.wasSent && !queued.isConfirmed && !queued.replaces:
+            return .kept("ShardLab cannot read this grade, so it has not cleared it.")
         case .unreadable, .grade:
             return queued.wasSent ? nil : .sent
         }

@@ -37,6 +37,7 @@ enum Schema {
         Migration(name: "assigned labs and exams", sql: assignedLabs + "\n" + exams, backfill: keepAccessToLabs),
         Migration(name: "rosters in Unicode", sql: "", backfill: convertRosters),
         Migration(name: "opening dates from platforms", sql: platformOpenings),
+        Migration(name: "classes that have ended", sql: earlierEnds),
     ]
 }
 
@@ -55,6 +56,12 @@ extension Schema {
 
     /// See `Assignment.platformOpens`.
     static let platformOpenings = "ALTER TABLE assignment ADD COLUMN platform_opens INTEGER;"
+
+    /// See `LabClass.endClosesOpenLabs`.
+    static let earlierEnds = """
+        ALTER TABLE class ADD COLUMN legacy_ended INTEGER;
+        UPDATE class SET legacy_ended = ended;
+        """
 
     /// See `JournalHeader.labCase`.
     static let cases = "ALTER TABLE attempt ADD COLUMN lab_case TEXT;"

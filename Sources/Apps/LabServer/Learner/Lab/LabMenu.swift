@@ -39,7 +39,7 @@ struct LabMenu {
     }
 
     private var labItems: Markup {
-        let offersDemo = session.isFinished || !isPracticeLimited
+        let offersDemo = session.isFinished || !page.visitor.access.isOpenHomework(now: WallTime.now())
         let modes = page.modes.filter { $0 != page.address.mode && ($0.counts || offersDemo) }.map(link)
         return """
             <p><b translate="no">\(page.visitor.person.name)</b> <span class="dim">in \(page.address.mode.rawValue) mode</span></p>
