@@ -25,6 +25,9 @@ SITE = "https://example.org/shardlab"
 # Words of the scenes and the page that no card explains.
 JARGON = re.compile(r"all keys|document|app-1|in a call|caller|w: majority|member|candidate|points|Undo")
 
+# The gate plays a recording in test_recorded_lab.py.
+pytestmark = pytest.mark.slow
+
 
 @dataclass
 class Website:
@@ -64,7 +67,6 @@ def finish_step(visitor, number):
     visitor.page.locator("#main-button").press("Enter")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("command", [["lint"], ["test", "--strict", "--seeds", "3"]], ids=["lint", "test"])
 def test_the_lab_has_no_findings(program, command):
     result = program.run(*command, LAB)
@@ -72,7 +74,6 @@ def test_the_lab_has_no_findings(program, command):
     assert "warning" not in (result.stdout + result.stderr).lower()
 
 
-@pytest.mark.slow
 def test_a_visitor_solves_the_tour(browser, website):
     visitor = RecordingVisitor(browser, website.address)
     page = visitor.page
@@ -138,7 +139,6 @@ def test_is_small_and_needs_no_typing(browser, website):
     assert sum(len(gzip.compress(content)) for content in contents) <= 150_000
 
 
-@pytest.mark.slow
 def test_is_accessible(browser, website, assert_accessible):
     visitor = arrive(browser, website)
     assert_accessible(visitor.person, "The tour")
@@ -148,7 +148,6 @@ def test_is_accessible(browser, website, assert_accessible):
         assert_accessible(visitor.person, path)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("page", ["index.html", "tour/index.html"])
 def test_a_shared_link_has_a_picture(website, page):
     folder = website.folder / FRONT.strip("/")
@@ -156,7 +155,6 @@ def test_a_shared_link_has_a_picture(website, page):
     assert (folder / picture.removeprefix(f"{SITE}/")).is_file()
 
 
-@pytest.mark.slow
 def test_names_no_address_or_package_that_it_was_not_given(program_path, tmp_path):
     build(program_path, tmp_path)
     text = "".join(file.read_text() for file in tmp_path.rglob("*.html"))
@@ -166,7 +164,6 @@ def test_names_no_address_or_package_that_it_was_not_given(program_path, tmp_pat
     assert f"The quick build {build_time}" in (ROOT / "Docs/operate/Installing.md").read_text()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("screen", [LAPTOP, PHONE], ids=["laptop", "phone"])
 def test_walks_the_tour(browser, website, screen, rng, sample):
     arrive(browser, website, **screen).walk(rng, per_card=sample(1, None))

@@ -19,9 +19,10 @@ INCIDENTS = {
     "on-call/slow-writes": "rising-keys"}
 # Their wrong answers would take most of this suite's time, so the gate runs only their solutions.
 EXPENSIVE = """
-    elastic/manager elastic/resource-scaling mongodb/connection-pools mongodb/queries mongodb/regional-reads
-    mongodb/removing-a-shard mongodb/safe-writes on-call/full-disk on-call/slow-writes operations/maintenance
-    patterns/architecture patterns/partitioning platform/alerts""".split()
+    elastic/consensus elastic/manager elastic/resource-scaling mongodb/auto-scaling mongodb/connection-pools
+    mongodb/queries mongodb/regional-reads mongodb/removing-a-shard mongodb/safe-writes mongodb/shard-keys
+    mongodb/unique-values on-call/full-disk on-call/slow-writes operations/maintenance patterns/architecture
+    patterns/cap patterns/load-balancing patterns/partitioning platform/alerts platform/stress-test scale-up/execute""".split()
 
 
 @pytest.fixture(scope="module")
