@@ -60,7 +60,7 @@ extension ClassStore {
     /// They are dropped then, and the regrade stays due.
     ///
     /// - Parameters:
-    ///   - grades: By person and lab. A queued score that has no grade here is taken back.
+    ///   - grades: By person and lab. A queued score that has no grade here is cleared.
     ///   - nextChange: When one of them may next change without any input, because its work is due.
     package func queue(
         _ grades: [PersonID: [String: GradeToSend]], for regrade: Regrade, schedule: Schedule, nextChange: Int64?,

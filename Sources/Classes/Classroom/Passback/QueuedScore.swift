@@ -43,7 +43,7 @@ package struct QueuedScore: Sendable {
     /// The number of consecutive attempts that ended in the current state.
     package let failures: Int
 
-    /// `Score.empty` takes back an earlier score.
+    /// `Score.empty` clears an earlier score.
     package var score: Score { Score(points, of: maxPoints) }
 
     /// The platform has accepted this exact score before.

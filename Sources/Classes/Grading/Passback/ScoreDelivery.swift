@@ -138,7 +138,7 @@ final class ScoreDelivery: Sendable {
         }
     }
 
-    /// Whether we have taken back our last score. If the platform had removed it first, that may be an excuse, which a
+    /// Whether we have cleared our last score. If the platform had removed it first, that may be an excuse, which a
     /// zero must not replace.
     private static func mayFillEmptyResult(_ queued: QueuedScore) -> Bool {
         queued.offered.contains(.empty) && (queued.points > 0 || queued.shown != Score.empty)

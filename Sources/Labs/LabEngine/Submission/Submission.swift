@@ -71,7 +71,8 @@ extension Submission {
         let digests = (played ?? session.plan.lab).askDigests
         let head = Head(
             format: format, version: version, header: session.journal.header, name: name, edition: edition?.portable,
-            otherAttempts: otherAttempts.isEmpty ? nil : otherAttempts, otherHelp: otherHelp.isEmpty ? nil : otherHelp,
+            otherAttempts: otherAttempts.isEmpty ? nil : otherAttempts,
+            otherHelp: otherHelp.isEmpty ? nil : otherHelp,
             askDigests: digests.count > 1 ? digests : nil)
         var body = try JSONLine.encode(head) + "\n"
         for line in session.journal.lines { body += try JSONLine.encode(line) + "\n" }

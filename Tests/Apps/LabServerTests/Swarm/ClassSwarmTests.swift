@@ -39,9 +39,9 @@ struct ClassSwarmTests {
             .practise(learner: 0, lab: 0), .solveStep(learner: 0, lab: 0), .extend(learner: 0, lab: 0, day: 7),
         ]
     private static let scripts: [String: [TermAction]] = [
-        "a later date takes back a zero": closedHomework + [.setDue(lab: 0, day: 2)],
-        "an excuse takes back a zero": closedHomework + [.excuse(learner: 0, lab: 0)],
-        "work in a second account takes back a zero": [
+        "a later date clears a zero": closedHomework + [.setDue(lab: 0, day: 2)],
+        "an excuse clears a zero": closedHomework + [.excuse(learner: 0, lab: 0)],
+        "work in a second account clears a zero": [
             .launch(learner: 0, lab: 0, dueDay: nil), .launch(learner: 1, lab: 1, dueDay: nil), .joinAgain,
             .setPlatformDue(day: 0), .extend(learner: 1, lab: 0, day: 4), .wait(days: 1),
             .solveStep(learner: 3, lab: 1),

@@ -7,7 +7,7 @@ import Synchronization
 import SystemIO
 import Testing
 
-@Suite("A score is taken back when the gradebook no longer has it")
+@Suite("A score is cleared when the gradebook no longer has it")
 struct WithdrawnScoreTests {
     enum Decision: CaseIterable, Sendable {
         case excuse, laterDate, ownDate, practice

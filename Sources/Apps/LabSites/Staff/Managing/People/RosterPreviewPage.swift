@@ -30,7 +30,7 @@ struct RosterPreviewPage {
             .hidden(Field.name, name), .hidden(Field.content, Data(bytes).base64EncodedString()),
             .hidden(Field.shown, RosterUpload.text(of: roles)),
         ]
-        let button: String = roster == nil ? "Preview" : "Save roster"
+        let button = roster == nil ? "Preview" : "Save roster"
         let people: Markup? = roster.map(list)
         return ClassFrame(membership: membership, tab: .people).page(
             "Check the roster", notice: problem.map { Notice(problem: $0) },
@@ -57,7 +57,7 @@ struct RosterPreviewPage {
         let titles: [Markup] = table.titles.indices.map(heading)
         let rows: [Markup] = table.rows.prefix(Self.maxRows).map { row in
             let cells: [Markup] = table.titles.indices.map { column in
-                let text: String = column < row.count ? row[column] : ""
+                let text = column < row.count ? row[column] : ""
                 return "<td>\(text)</td>"
             }
             return "<tr>\(cells)</tr>"
@@ -72,7 +72,7 @@ struct RosterPreviewPage {
     }
 
     private func heading(of column: Int) -> Markup {
-        let title: String = table.titles[column].isEmpty ? "Column \(column + 1)" : table.titles[column]
+        let title = table.titles[column].isEmpty ? "Column \(column + 1)" : table.titles[column]
         let choices: [ColumnRole?] = [nil] + ColumnRole.allCases
         let options: [Markup] = choices.map { role in
             .option(Self.label(of: role), value: role?.rawValue ?? "", isSelected: role == roles[column])
@@ -95,7 +95,7 @@ struct RosterPreviewPage {
 
     private func list(of roster: Roster) -> Markup {
         let rows: [Markup] = roster.entries.prefix(Self.maxRows).map { entry in
-            let identifiers: String = entry.identifiers.joined(separator: ", ")
+            let identifiers = entry.identifiers.joined(separator: ", ")
             return "<tr><th scope=\"row\">\(entry.displayName)</th><td>\(identifiers)</td></tr>"
         }
         var remarks: [String] = ["The join page suggests these names to learners."]

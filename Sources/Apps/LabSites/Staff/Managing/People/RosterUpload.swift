@@ -34,9 +34,13 @@ struct RosterUpload: Sendable {
         if isPreviewed, let name = form.fields[Field.name],
             let content = Data(base64Encoded: form.fields[Field.content] ?? "")
         {
-            (self.name, bytes, fields) = (name, Array(content), form.fields)
+            self.name = name
+            bytes = Array(content)
+            fields = form.fields
         } else if let file = form.files.first {
-            (name, bytes, fields) = (file.name, file.bytes, nil)
+            name = file.name
+            bytes = file.bytes
+            fields = nil
         } else {
             throw SiteError(.badRequest, "Choose a file to upload.")
         }
