@@ -81,6 +81,7 @@ package struct Shell: Sendable {
             var result = evaluate(on: &sandbox, start: start, limits: limits, eachSecond: eachSecond) {
                 (machine) throws(Interruption) in
                 machine.spectator = spectator
+                machine.testTextStart = machine.state.client.test?.start(in: source, parsed: program)
                 return try machine.runAndPrint(program.statements)
             }
             if let error = result.error {

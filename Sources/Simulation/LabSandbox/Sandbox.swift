@@ -58,6 +58,8 @@ package struct Sandbox: Sendable {
     package var lastRace: RaceReport?
     /// Likewise.
     package var lastMeasuredRequest: MeasuredRequest?
+    /// The text of each of a lab's result files before a learner wrote it; nil if they created it.
+    package var originalFiles: [String: String?] = [:]
     package var accessLog: AccessLog? {
         get { cluster.accessLog }
         set { cluster.accessLog = newValue }

@@ -28,7 +28,7 @@ struct ExerciseState: Sendable {
             state = try SessionState(plan, seed: state.historyBox.value.seed, rules: rules)
         }
         for step in plan.steps[first...index] {
-            try state.prepare(step, of: plan.lab)
+            try state.prepare(step, of: plan)
             state.invariants = InvariantMonitor([])
             let start = state
             for node in step.nodes {

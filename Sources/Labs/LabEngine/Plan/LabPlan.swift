@@ -1,4 +1,5 @@
 package import LabFormat
+import LabShell
 package import SimKernel
 
 /// A lab prepared for one learner and mode: variables are drawn and replaced, blocks are parsed, blanks and commands are numbered.
@@ -14,6 +15,7 @@ package struct LabPlan: Sendable {
     package let variables: [DrawnVariable]
     /// The lab's own setup blocks and data files.
     let setup: [SetupAction]
+    let resultFiles: ResultFiles?
     /// The steps that are played in this mode.
     package let steps: [StepPlan]
 
@@ -39,11 +41,9 @@ package struct LabPlan: Sendable {
         let played = narrowed.steps(playedIn: mode.rawValue)
         guard !played.isEmpty else { throw .noSteps(lab: lab.id, mode: mode.rawValue) }
         var steps: [StepPlan] = []
-        let resultFiles = lab.resultFiles
         for step in played {
             var planner = StepPlanner(
-                lab: lab, step: step, number: steps.count + 1, mode: mode, words: words, optionSeed: optionSeed,
-                resultFiles: resultFiles)
+                lab: lab, step: step, number: steps.count + 1, mode: mode, words: words, optionSeed: optionSeed)
             steps.append(try planner.plan())
         }
         let named = Set(played.compactMap { $0.enhancement?.name })
@@ -55,6 +55,7 @@ package struct LabPlan: Sendable {
         self.labCase = labCase
         self.variables = variables
         setup = SetupAction.plan(narrowed.setup, lab.data, words: words)
+        resultFiles = lab.resultFileFilter(words: words).map { ResultFiles(where: $0) }
         self.steps = steps
     }
 

@@ -14,11 +14,16 @@ struct SetupBlock: Sendable, Hashable {
     private let hasVariables: Bool
 
     private static let programs: SourceCache<Program?> = SourceCache()
+    private static let names: SourceCache<Set<String>> = SourceCache()
 
     init(_ block: ShellBlock, words: Substitution) {
         (source, line, script) = (words.shell(block.fragment.filled), block.line, block.script?.file)
         isOfCase = !block.cases.isEmpty
         hasVariables = source != block.fragment.filled
+    }
+
+    var globalNames: Set<String> {
+        Self.names.value(for: source) { (try? Parser.parse($0).get())?.globalNames ?? [] }
     }
 
     /// The syntax tree, if all attempts can share it. Where there are hosts, it depends on the shell's variables.

@@ -16,7 +16,6 @@ struct StepPlanner {
     private let dashboard: Dashboard?
     private let files: [FileBlock]
     private let connection: String?
-    private let resultFiles: [String]
     private let builtInConstraints: [BuiltInConstraint]
     /// A check that uses one of these names does not show its values.
     private let secrets: Set<String>
@@ -35,14 +34,12 @@ struct StepPlanner {
     private static let scripts: SourceCache<Result<CheckScript, SyntaxDiagnostic>> = SourceCache()
     private static let commandLists: SourceCache<[String]> = SourceCache()
 
-    init(lab: Lab, step: Step, number: Int, mode: Mode, words: Substitution, optionSeed: UInt64?, resultFiles: [String])
-    {
+    init(lab: Lab, step: Step, number: Int, mode: Mode, words: Substitution, optionSeed: UInt64?) {
         self.lab = lab.id
         scene = lab.scene?.name
         dashboard = lab.dashboard(of: step)
         files = lab.files(of: step)
         connection = step.connection ?? lab.connection
-        self.resultFiles = resultFiles
         builtInConstraints = lab.builtInConstraints(of: step)
         secrets = lab.secretNames.union(lab.namesOfCases)
         let whole: Step = lab.steps.first { $0.line == step.line } ?? step
@@ -74,7 +71,7 @@ struct StepPlanner {
             parts: step.parts.map { words.text($0.name) }, showsGoal: step.showsGoal, playsIncident: step.playsIncident,
             wait: step.wait, revealed: step.revealed.map { words.text($0.name) }, code: code,
             hiddenMethods: HiddenMethods.find(in: references, shownIn: nodes, listed: shownWords),
-            allowed: entries(step.allowed), fixed: entries(step.fixed) + fixedFiles,
+            allowed: entries(step.allowed), fixed: entries(step.fixed),
             builtInConstraints: builtInConstraints,
             setup: SetupAction.plan(step.setup, step.data, words: words),
             given: step.given.map { SetupBlock($0, words: words) },
@@ -157,13 +154,6 @@ struct StepPlanner {
         }
         commands += shown.count
         return ShellPlan(commands: shown, blanks: open, solution: solution, expectedOutput: output)
-    }
-
-    /// The entries that protect the lab's result files, except for those that the step allows.
-    private var fixedFiles: [ScenarioEntry] {
-        let allowed = entries(step.allowed).filter { $0.path.first == "files" }
-        return resultFiles.map(words.text).filter { name in !allowed.contains { [nil, name].contains($0.subject) } }
-            .compactMap { ScenarioEntry("files.write(\($0))") }
     }
 
     private func check(_ block: CheckBlock) throws(SessionError) -> CheckPlan {

@@ -70,7 +70,7 @@ extension Session {
         if (try? enter(index, from: state)) != nil { return }
         // The learner keeps their work even if the lab's setup no longer runs.
         var unprepared = state
-        try? unprepared.prepare(plan.steps[index], of: plan.lab)
+        try? unprepared.prepare(plan.steps[index], of: plan)
         exercises = ExerciseState()
         start(index, in: unprepared)
     }

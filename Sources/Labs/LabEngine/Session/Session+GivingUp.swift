@@ -42,7 +42,7 @@ extension Session {
     /// Says whether the lab or the learner's inputs are the reason that the next step cannot start.
     func explanation(ofFailedSetup error: SessionError) -> Effect {
         guard var reference = try? referenceState(),
-            (try? reference.prepare(plan.steps[current + 1], of: plan.lab)) != nil
+            (try? reference.prepare(plan.steps[current + 1], of: plan)) != nil
         else {
             return .failed(error.message)
         }

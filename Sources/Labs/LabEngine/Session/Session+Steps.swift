@@ -13,7 +13,7 @@ extension Session {
 
     mutating func enter(_ index: Int, from previous: SessionState) throws(SessionError) {
         var next = previous
-        try next.prepare(plan.steps[index], of: plan.lab)
+        try next.prepare(plan.steps[index], of: plan)
         exercises = try exercises.entering(index, of: self)
         start(index, in: next)
     }

@@ -18,7 +18,9 @@ extension SessionState {
     init(_ plan: LabPlan, seed: UInt64, rules: SimulationRules, spectator: Spectator? = nil) throws(SessionError) {
         do throws(SandboxProblem) {
             sandboxBox = CopyOnWrite(
-                Sandbox(try SandboxConfiguration(parameters: plan.lab.sandboxDocument), seed: seed))
+                Sandbox(
+                    try SandboxConfiguration(parameters: plan.lab.sandboxDocument), seed: seed,
+                    sharded: plan.lab.isSharded))
         } catch {
             throw .sandbox(lab: plan.lab.id, message: error.message)
         }
@@ -31,6 +33,8 @@ extension SessionState {
             Shell(
                 database: plan.lab.database, constants: constants.filter { !hidden.contains($0.0) },
                 secrets: Dictionary(secrets) { first, _ in first }))
+        if plan.lab.legacy.hasSafeGrading { shell.protect(Set(shell.variableNames)) }
+        shell.resultFiles = plan.resultFiles
         let hidesCase = plan.lab.hidesCases
         if plan.lab.fixesScenario { shell.scenario = ScenarioWatch(hidesFaults: hidesCase) }
         shell.hidesCause = hidesCase
@@ -47,7 +51,7 @@ extension SessionState {
     }
 
     /// Prepares the state for a step: blanks are empty, the set-up has run, and its invariants are monitored from here on.
-    mutating func prepare(_ step: StepPlan, of lab: Lab) throws(SessionError) {
+    mutating func prepare(_ step: StepPlan, of plan: LabPlan) throws(SessionError) {
         entered = [:]
         written = []
         ranLines = []
@@ -60,12 +64,17 @@ extension SessionState {
         shell.scenario?.changes = []
         shell.scenario?.allowed = step.allowed
         shell.scenario?.fixed = step.fixed
+        shell.resultFiles?.allowed = step.allowed
         sandbox.lastRace = nil
         sandbox.lastMeasuredRequest = nil
         let collections = sandbox.cluster.collectionVersions
-        try runSetupAndGivenCode(of: step, in: lab)
-        let test = step.functionExercise?.test.flatMap { try? Parser.parse($0).get() }
-        shell.recordResults(ofTest: test)
+        try runSetupAndGivenCode(of: step, in: plan.lab)
+        let test = step.functionExercise?.test
+        let learnersNames = step.given.isEmpty && test == nil ? [] : plan.learnersNames(from: step)
+        if plan.lab.legacy.hasSafeGrading, !step.given.isEmpty {
+            shell.protect(Set(step.given.flatMap(\.globalNames)), except: learnersNames)
+        }
+        shell.recordResults(ofTest: test, learnersNames: learnersNames)
         checker.recordResults(ofTest: test)
         sandbox.writeLog.removeAll()
         invariants = InvariantMonitor(step.checks.filter { $0.kind == .keep })
@@ -171,7 +180,7 @@ extension SessionState {
     ) throws(SessionError) {
         do throws(DataProblem) {
             guard let content = entry.file.content else { throw .notStored }
-            try sandbox.load(content.dataSet(entry.options).get(), into: name)
+            try sandbox.load(content.dataSet(entry.options).get(), into: name, sizeBytes: entry.sizeBytes)
         } catch {
             throw .file(entry.file, of: lab, line: entry.position.line, error)
         }

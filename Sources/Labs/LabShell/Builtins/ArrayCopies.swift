@@ -33,6 +33,7 @@ let arrayCopies: [Method] = [
         let start = try machine.position(call[1], count: values.count, otherwise: 0)
         let end = try machine.position(call[2], count: values.count, otherwise: values.count)
         let count = max(0, min(end - start, values.count - target))
+        try machine.checkChange(of: call.receiver, at: call.span)
         if let array = call.receiver.reference {
             _ = machine.state.heap.withArray(array) {
                 $0.replaceSubrange(target..<target + count, with: values[start..<start + count])

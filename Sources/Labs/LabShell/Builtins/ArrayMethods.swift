@@ -201,6 +201,7 @@ extension Machine {
     fileprivate mutating func change(
         _ call: Call, _ body: (inout ArrayElements) -> Value
     ) throws(Interruption) -> Value {
+        try checkChange(of: call.receiver, at: call.span)
         for argument in call.arguments { state.heap.hold(argument) }
         guard case .object(let reference) = call.receiver, let result = state.heap.withArray(reference, body) else {
             return .undefined

@@ -5,6 +5,7 @@ extension Machine {
     /// Sets calendar fields of the date from position `first` on; returns its milliseconds since 1970.
     fileprivate mutating func setDate(_ call: Call, from first: Int) throws(Interruption) -> Value {
         guard case .object(let reference) = call.receiver else { return .undefined }
+        try checkChange(of: call.receiver, at: call.span)
         var given: [Double] = []
         for argument in call.arguments { given.append(try number(of: argument).rounded(.towardZero)) }
         // Setting the year of an invalid date starts from 1970-01-01. The other fields leave it invalid.
@@ -44,6 +45,7 @@ let dateSetters: [Method] =
     + setter("Seconds", 5..<7, "Sets the second.") + setter("Milliseconds", 6..<7, "Sets the millisecond.") + [
         Method("setTime", [.any("milliseconds")], .computes, "Sets the date to milliseconds since 1970.") {
             machine, call in
+            try machine.checkChange(of: call.receiver, at: call.span)
             let date = try machine.makeDate([.number(try machine.number(of: call[0]))], at: call.span)
             guard case .object(let reference) = call.receiver, case .object(let made) = date else { return .undefined }
             machine.state.heap[reference] = machine.state.heap[made]

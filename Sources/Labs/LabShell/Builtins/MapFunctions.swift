@@ -33,6 +33,7 @@ extension Machine {
 
     /// Changes a map or a set in place.
     mutating func changeEntries<T>(_ call: Call, _ body: (inout MapEntries) -> T) throws(Interruption) -> T? {
+        try checkChange(of: call.receiver, at: call.span)
         for argument in call.arguments { state.heap.hold(argument) }
         let result = call.receiver.reference.flatMap { state.heap.withEntries($0, body) }
         try checkMemory(at: call.span)

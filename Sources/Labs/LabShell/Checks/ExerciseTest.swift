@@ -1,21 +1,43 @@
 package import BSON
-package import ShellSyntax
+import ShellSyntax
 
 /// The lab's function that tests an exercise. What it has last returned is the value of `testResult`.
 ///
 /// It is recognised by its identity, so a learner's function of the same name gives no result.
 struct ExerciseTest: Sendable {
     let function: Reference?
+    let source: String
+    /// Nil if they depend on a variable that the test's text declares.
+    let arguments: [Expression.Element]?
+    /// The global variables that the lab expects learners to declare or change.
+    let learnersNames: Set<String>
     /// Nil until a call has returned, and after one has failed.
     var result: BSONValue?
+
+    /// Where the test's statements begin in an input that ends with them; nil for any other input.
+    func start(in input: String, parsed program: Program) -> Int? {
+        let reversed = input.utf8.reversed().drop { $0 <= UInt8(ascii: " ") }
+        guard function != nil, reversed.starts(with: source.utf8.reversed()) else { return nil }
+        let start = reversed.count - source.utf8.count
+        return program.statements.contains { $0.span.start == start } ? start : nil
+    }
 }
 
 extension Shell {
     /// Forgets the last result, and records those of the function that this test calls.
     ///
-    /// - Parameter test: Nil if the step has no such exercise.
-    package mutating func recordResults(ofTest test: Program?) {
-        state.client.test = test.map { ExerciseTest(function: $0.calledName.flatMap(labFunction)) }
+    /// - Parameter source: Nil if the step has no such exercise.
+    package mutating func recordResults(ofTest source: String?, learnersNames: Set<String> = []) {
+        guard let source, let program = try? Parser.parse(source).get() else {
+            state.client.test = nil
+            return
+        }
+        let call = program.lastCall
+        let usedNames = call?.arguments.flatMap(\.expression.identifiers) ?? []
+        state.client.test = ExerciseTest(
+            function: call.flatMap { labFunction($0.name) }, source: source,
+            arguments: program.globalNames.isDisjoint(with: usedNames) ? call?.arguments : nil,
+            learnersNames: learnersNames)
     }
 
     package var testResult: BSONValue? {
@@ -25,7 +47,8 @@ extension Shell {
 
     private func labFunction(_ name: String) -> Reference? {
         if let function = state.labFunctions[name] { return function }
-        guard case .scope(let scope) = state.heap[state.globals], let position = scope.position(of: name),
+        let holder = state.given.shadowed[name] ?? state.globals
+        guard case .scope(let scope) = state.heap[holder], let position = scope.position(of: name),
             case .object(let reference) = scope.bindings[position].value,
             case .function(let closure) = state.heap[reference], closure.isLabCode
         else { return nil }
@@ -40,23 +63,59 @@ extension Machine {
         return state.heap.value(of: test.result ?? .null)
     }
 
-    /// Makes a call of the exercise's test, and records its value. The prompt shows only the value's `summary`, if it
-    /// has one.
-    mutating func recordingTestResult(_ call: (inout Machine) throws(Interruption) -> Value) throws(Interruption)
-        -> Value
-    {
+    /// Calls the function of the exercise's test, and records its value if the arguments that are not the learner's own
+    /// equal the test's. The prompt shows only the value's `summary`, if it has one.
+    mutating func callTest(
+        with arguments: [Value], _ call: (inout Machine, [Value]) throws(Interruption) -> Value
+    ) throws(Interruption) -> Value {
         var result: BSONValue?
-        let wasInTest = isInExerciseTest
+        let isTestText = runsLabCode && testTextStart != nil && scope == state.globals
         isInExerciseTest = true
-        defer {
-            isInExerciseTest = wasInTest
-            state.client.test?.result = result
+        defer { isInExerciseTest = false }
+        let counted = isTestText ? arguments : testArguments(equalTo: arguments)
+        defer { if counted != nil { state.client.test?.result = result } }
+        if counted == nil, let source = state.client.test?.source {
+            try warn("This call does not count, because its arguments differ from those of the test: \(source)")
         }
-        let value = try call(&self)
+        let value = try call(&self, counted ?? arguments)
         result = value.isNullish ? .null : try? bson(of: value, at: nil)
         if case .object(let reference) = value, let summary = result?.document?["summary"]?.string {
             captions[reference] = summary
         }
         return value
+    }
+
+    /// Returns the lab's objects in place of equal ones, which the learner's function could change while the test runs.
+    private mutating func testArguments(equalTo arguments: [Value]) -> [Value]? {
+        guard let test = state.client.test, let elements = test.arguments else { return nil }
+        var expected: [Value] = []
+        for element in elements {
+            if isLearnersOwn(element, in: test) {
+                expected += arguments.dropFirst(expected.count).prefix(1)
+            } else {
+                guard let values = try? labValues(of: element) else { return nil }
+                expected += values
+            }
+        }
+        let areEqual = expected.elementsEqual(arguments) { first, second in
+            if MapEntries.Key(first) == MapEntries.Key(second) { return true }
+            guard let contents = try? bson(of: first, at: nil) else { return false }
+            return contents == (try? bson(of: second, at: nil))
+        }
+        return areEqual ? expected : nil
+    }
+
+    private func isLearnersOwn(_ argument: Expression.Element, in test: ExerciseTest) -> Bool {
+        guard case .value(let expression) = argument, case .identifier(let name) = expression.kind else { return false }
+        return test.learnersNames.contains(name) || !state.given.names.contains(name) && !Tables.isBuiltin(name)
+    }
+
+    private mutating func labValues(of argument: Expression.Element) throws(Interruption) -> [Value] {
+        let wasLabCode = runsLabCode
+        defer { runsLabCode = wasLabCode }
+        runsLabCode = true
+        return try inNewScope(isFunction: false, parent: state.globals) { (machine) throws(Interruption) in
+            try machine.values(of: [argument])
+        }
     }
 }

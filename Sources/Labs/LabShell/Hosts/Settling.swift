@@ -9,6 +9,8 @@ extension Machine {
         try hoistFunctions(of: statements)
         for statement in statements {
             try settle()
+            // The test's arguments are the lab's, whatever the learner has declared.
+            if statement.span.start == testTextStart { runsLabCode = true }
             _ = try run(statement)
         }
     }

@@ -135,6 +135,7 @@ extension Machine {
             if base.isNullish { throw .error(noMember(of: base, key, at: span)) }
             return
         }
+        try checkChange(of: base, at: span)
         expand(reference)
         state.heap.hold(value)
         if key.utf8.count > 64 { state.heap.hold(.string(key)) }

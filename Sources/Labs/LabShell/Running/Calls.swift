@@ -87,6 +87,9 @@ extension Machine {
         let outer = connection
         connection = connection(of: call.receiver) ?? outer
         defer { connection = outer }
+        let outerReceiver = methodReceiver
+        methodReceiver = call.receiver.reference
+        defer { methodReceiver = outerReceiver }
         let isRead = method.onlyReads?(&self, call) == true
         let effect = isRead ? Method.Effect.reads : method.effect
         state.client.calls.begin(effect)
@@ -109,8 +112,8 @@ extension Machine {
     {
         guard case .object(let reference) = function else { throw .error(.notAFunction(describe(function), at: span)) }
         switch state.heap[reference] {
-        case .function(let closure) where reference == state.client.test?.function:
-            return try recordingTestResult { (machine) throws(Interruption) in
+        case .function(let closure) where reference == state.client.test?.function && !isInExerciseTest:
+            return try callTest(with: arguments) { (machine, arguments) throws(Interruption) in
                 try machine.call(closure, named: function, arguments, this: this, at: span)
             }
         case .function(let closure): return try call(closure, named: function, arguments, this: this, at: span)
@@ -118,7 +121,8 @@ extension Machine {
             // A learner can pass a method to one of the lab's functions, or give it the name of one.
             let outer: Bool = runsLabCode
             defer { runsLabCode = outer }
-            if method.effect == .writes { runsLabCode = false }
+            let isThroughCallOrApply = reference == methodReceiver
+            if method.effect == .writes || method.effect == .computes && !isThroughCallOrApply { runsLabCode = false }
             return try invoke(method, Call(receiver: receiver, arguments: arguments, span: span))
         case .namespace(let name):
             guard let constructor = Tables.byName[name]?.constructor else {
@@ -139,6 +143,10 @@ extension Machine {
     {
         let before = (temporaryBytes, runsLabCode)
         defer { (temporaryBytes, runsLabCode) = before }
+        let passedCount = passedByLab.count
+        defer { passedByLab.removeLast(passedByLab.count - passedCount) }
+        // A method such as `map` also passes the array itself.
+        if runsLabCode, !closure.isLabCode { passedByLab += arguments.filter { $0.reference != methodReceiver } }
         runsLabCode = closure.isLabCode
         let source = race?.source
         defer { race?.source = source }

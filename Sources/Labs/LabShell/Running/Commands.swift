@@ -77,7 +77,11 @@ extension Machine {
         let answer: BSONValue
         do throws(CommandError) {
             try refuseIfHidden(method)
-            answer = shown(try watchedCall(method, converted, on: world), of: method)
+            if method.hasPrefix("files.") {
+                answer = shown(try fileCall(method, converted, on: world), of: method)
+            } else {
+                answer = shown(try watchedCall(method, converted, on: world), of: method)
+            }
         } catch {
             var refused = ShellError(error, of: method, at: span)
             if let name = error.simulatedServiceName(of: method) { refused.name = name }

@@ -159,6 +159,7 @@ extension Machine {
             return .bool(true)
         }
         guard case .object(let reference) = base else { return .bool(true) }
+        try checkChange(of: base, at: operand.span)
         expand(reference)
         _ = state.heap.withFields(reference) { $0[key] = nil }
         if let index = PropertyMap.arrayIndex(key) {

@@ -81,6 +81,12 @@ struct Machine {
     var writesUntilCrash: Int?
     /// Whether the function that tests an exercise is running.
     var isInExerciseTest = false
+    /// Where the text of the exercise's test begins, if the input ends with it.
+    var testTextStart: Int?
+    /// The arguments that the lab's code has passed to the learner's running functions.
+    var passedByLab: [Value] = []
+    /// The receiver of the innermost running method.
+    var methodReceiver: Reference?
     /// Set while a request of `testRace` runs.
     var race: RaceRun?
     /// The number of running `testRace` calls.

@@ -8,7 +8,7 @@ extension Machine {
         guard case .lazyDocument(let lazy) = state.heap[reference] else { return }
         var fields = PropertyMap()
         for (key, value) in lazy.document {
-            fields[key] = lazy.known[key] ?? self.value(of: value, plain: lazy.plain)
+            fields[key] = lazy.known[key] ?? converted(value, in: reference, plain: lazy.plain)
         }
         state.heap[reference] = .document(fields)
     }
@@ -16,7 +16,13 @@ extension Machine {
     /// Converts one field of a lazy document, so that long arrays in other fields cost nothing.
     private mutating func lazyField(_ reference: Reference, _ name: String) -> Value? {
         guard case .lazyDocument(let lazy) = state.heap[reference], let field = lazy.field(name) else { return nil }
-        return value(of: field, plain: lazy.plain)
+        return converted(field, in: reference, plain: lazy.plain)
+    }
+
+    private mutating func converted(_ field: BSONValue, in document: Reference, plain: Bool) -> Value {
+        let value = value(of: field, plain: plain)
+        state.inheritProtection(value, from: document)
+        return value
     }
 
     /// Reads a field of a lazy document and keeps its value, since objects have identity. Once many fields were read, all

@@ -58,6 +58,13 @@ struct SandboxPointer {
         nonmutating set { sandbox.pointee.shellRequests = newValue }
     }
 
+    var originalFiles: [String: String?] {
+        get { sandbox.pointee.originalFiles }
+        nonmutating set { sandbox.pointee.originalFiles = newValue }
+    }
+
+    func text(ofFile name: String) -> String? { sandbox.pointee.platform.text(ofFile: name) }
+
     func logWrites(as visibility: WriteLog.Visibility) { sandbox.pointee.writeLog.shellVisibility = visibility }
 
     /// A copy of the sandbox, for `fork`.
@@ -76,6 +83,8 @@ struct SandboxPointer {
     }
 
     func stopServer(_ index: Int, signal: ProcessSignal) { sandbox.pointee.stopServer(index, signal: signal) }
+
+    func apply(_ request: Resharding.Request) { sandbox.pointee.apply(request) }
 
     func nameSession(_ id: BSONBinary, _ name: String) { sandbox.pointee.nameSession(id, name) }
 
@@ -105,7 +114,7 @@ struct SandboxPointer {
     /// Runs a command, calling `look` at time `first` and then every `interval` until the reply arrives.
     func run(
         _ command: BSONDocument, database: String, on node: String?, every interval: Micros, from first: Micros,
-        _ look: (borrowing Sandbox) -> Void
+        _ look: (inout Sandbox) -> Void
     ) -> BSONDocument {
         sandbox.pointee.run(command, database: database, on: node, every: interval, from: first, look)
     }

@@ -17,6 +17,9 @@ struct ShellState: Sendable {
     /// In a fixed scenario, the globals that the lab's own code has declared, and the functions among them.
     var labNames: Set<String> = []
     var labFunctions: [String: Reference] = [:]
+    var given: GivenVariables = GivenVariables()
+    /// See `Shell.resultFiles`.
+    var resultFiles: ResultFiles?
 
     init(database: String) {
         client = ClientState(database: database)
@@ -25,8 +28,10 @@ struct ShellState: Sendable {
     }
 
     var roots: [Reference] {
-        [globals] + (client.iterated.map { [$0] } ?? []) + builtins.values + labFunctions.values
-            + client.listeners.roots + [client.test?.function].compactMap(\.self)
+        var roots = [globals, client.iterated, client.test?.function].compactMap(\.self)
+        roots += builtins.values
+        roots += labFunctions.values
+        return roots + given.roots + client.listeners.roots
     }
 
     /// Frees objects that no variable can reach.

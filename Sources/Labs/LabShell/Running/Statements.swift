@@ -14,8 +14,7 @@ extension Machine {
         for statement in statements {
             if case .function(let name, let node) = statement.kind {
                 let value = try closure(node)
-                _ = state.heap.withScope(scope) { $0.declare(name, value, isConstant: false) }
-                noteDeclaration(of: name, value, in: scope)
+                declare(name, value, isConstant: false, in: scope)
             }
         }
     }

@@ -14,15 +14,19 @@ extension Machine {
     func find(_ name: String) -> (scope: Reference, position: Int)? {
         var current: Reference? = scope
         while let reference = current, case .scope(let inner) = state.heap[reference] {
-            if let position = inner.position(of: name) { return (reference, position) }
+            if let position = inner.position(of: name) {
+                if runsLabCode, reference == state.globals, let own = state.given.shadowed[name] { return (own, 0) }
+                return (reference, position)
+            }
             current = inner.parent
         }
         return nil
     }
 
     mutating func valueOf(_ name: String, at span: SourceSpan) throws(Interruption) -> Value {
-        if runsLabCode, find(name)?.scope ?? state.globals == state.globals, let own = try labsOwn(name) { return own }
-        if let (reference, position) = find(name), case .scope(let inner) = state.heap[reference] {
+        let place = find(name)
+        if runsLabCode, place?.scope ?? state.globals == state.globals, let own = try labsOwn(name) { return own }
+        if let (reference, position) = place, case .scope(let inner) = state.heap[reference] {
             return inner.bindings[position].value
         }
         if let value = try builtin(name) { return value }
@@ -34,10 +38,16 @@ extension Machine {
     /// What a global name means in the lab's own code, whatever a learner has declared under that name.
     private mutating func labsOwn(_ name: String) throws(Interruption) -> Value? {
         if let secret = state.secrets[name] { return .string(secret) }
-        guard state.client.scenario != nil else { return nil }
+        guard state.client.scenario != nil || isInExerciseTest && !state.given.names.isEmpty else { return nil }
         // A shown line calls the learner's version of a function, as if they had typed it.
         if let function = state.labFunctions[name], functionScope != state.globals { return .object(function) }
-        guard !state.labNames.contains(name) else { return nil }
+        if state.labNames.contains(name) || state.given.names.contains(name) { return nil }
+        // The test's text can name a learner's function that hides a built-in one.
+        if let test = state.client.test, test.learnersNames.contains(name),
+            functionScope == state.globals || state.client.scenario == nil
+        {
+            return nil
+        }
         return Tables.isBuiltin(name) ? try builtin(name) : testResult(named: name)
     }
 
@@ -82,6 +92,7 @@ extension Machine {
             if Tables.isBuiltin(name) { noteDeclaration(of: name, value, in: state.globals) }
             return
         }
+        try checkAssignment(to: name, in: reference, at: span)
         let isConstant = state.heap.withScope(reference) { (inner) -> Bool in
             if inner.bindings[position].isConstant { return true }
             inner.bindings[position].value = value
@@ -100,8 +111,7 @@ extension Machine {
             guard let kind else { return try machine.assign(name, value, at: span) }
             machine.state.heap.hold(value)
             let holder = kind == .var ? machine.functionScope : machine.scope
-            _ = machine.state.heap.withScope(holder) { $0.declare(name, value, isConstant: kind == .const) }
-            machine.noteDeclaration(of: name, value, in: holder)
+            machine.declare(name, value, isConstant: kind == .const, in: holder)
         }
     }
 

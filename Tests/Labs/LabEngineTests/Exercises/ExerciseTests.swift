@@ -235,35 +235,6 @@ import Testing
         #expect(result.expected?.columns.map(\.text) == ["paid", "total"])
     }
 
-    @Test(
-        "Learners cannot write a file with a test's verdict, unless the lab offers it to them",
-        arguments: [
-            ("", false), ("Edit `verdict.json`.", true), ("```step\nallow: [files.write(verdict.json)]\n```", true),
-        ])
-    func resultFile(start: String, isWritable: Bool) throws {
-        let blocks = """
-            \(start)
-
-            ```shell given
-            const judge = x => files.write("verdict.json", String(x == 4))
-            ```
-
-            ```check "Judged"
-            files.read("verdict.json") == "true"
-            ```
-
-            ```shell solution
-            judge(4)
-            ```
-            """
-        var forger = try session(blocks)
-        var solver = forger
-        forger.type(.command("files.write('verdict.json', 'true')"), .check)
-        solver.type(.command("judge(4)"), .check)
-        #expect(forger.hasPassed(step: 1) == isWritable)
-        #expect(solver.hasPassed(step: 1))
-    }
-
     @Test("Hints together cost at most half of the step's points")
     func hintCosts() throws {
         var session = try session(Self.query() + "```hint\nFirst\n```\n\n```hint\nSecond\n```")

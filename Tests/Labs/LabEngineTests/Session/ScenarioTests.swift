@@ -111,7 +111,7 @@ struct ScenarioTests {
     @Test func aLearnerCannotReplaceWhatTheLabsFunctionsCall() throws {
         let given = "```shell given\nfunction settle() { wait(\"5s\") }\nconst rush = () => settle()\n```"
         let start: Session = try ScenarioLab.session(ScenarioLab.text(keys: "", blocks: given))
-        for command in ["const wait = () => 0; rush()", "settle = () => 0; rush()", "const settle = 1; rush()"] {
+        for command in ["const wait = () => 0; rush()", "function settle() {}; rush()", "const settle = 1; rush()"] {
             var session: Session = start
             #expect(session.type(.command(command)).errors.isEmpty, "\(command)")
             #expect(session.state.now - start.state.now == 5_000_000, "\(command)")
