@@ -140,8 +140,9 @@ struct CataloguePage {
         let singleLabs = all.dropFirst(shown.count).filter { $0.course == nil }.flatMap(labs(of:))
         let sections: Markup = """
             \(CourseIndex(overview: overview, singleLabs: singleLabs).markup)
+            \(KeysPage.invitation(for: visitor, course: ownDatabaseCourse))
             \(shown.indices.map { section(shown[$0], isPath: $0 == path) })
-            \(startsWithPuzzles ? nil : puzzles)\(KeysPage.invitation(for: visitor))
+            \(startsWithPuzzles ? nil : puzzles)
             """
         guard isLimited else { return "\(startsWithPuzzles ? puzzles : nil)\(sections)" }
         let hasAssignments = overview.classes.contains { !$0.labs.isEmpty }
@@ -156,6 +157,8 @@ struct CataloguePage {
             </details>
             """
     }
+
+    private var ownDatabaseCourse: Course? { overview.sections.compactMap(\.course).first { $0.id == "own-database" } }
 
     private var hasTriedPuzzle: Bool { overview.puzzles.contains { ($0.skill?.level ?? .notTried) != .notTried } }
 

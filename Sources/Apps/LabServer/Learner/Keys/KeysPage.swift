@@ -19,16 +19,21 @@ struct KeysPage: Sendable {
     private static let title: String = "Try shard keys"
 
     /// The link on the home page, and at the end of a lab on sharding.
-    static func invitation(for visitor: Visitor) -> Markup {
-        """
-        <section class="invitation card">
-          <div>
-            <h2>Which shard key suits \(visitor.isOwner ? "your data" : "a collection")?</h2>
-            <p>Compare keys on a sample\(if: visitor.isOwner, " or on your own export"), and see where inserts and queries would go.</p>
-          </div>
-          <a class="button" href="\(url: KeysRoutes.path)">\(title)</a>
-        </section>
-        """
+    ///
+    /// - Parameter course: The course that continues from a key to the migration.
+    static func invitation(for visitor: Visitor, course: Course? = nil) -> Markup {
+        let link = course.map { course -> Markup in
+            "<a class=\"button\" href=\"\(url: course.pagePath())\">\(course.title)</a>"
+        }
+        return """
+            <section class="invitation card">
+              <div>
+                <h2>Which shard key suits \(visitor.isOwner ? "your data" : "a collection")?</h2>
+                <p>Compare keys on a sample\(if: visitor.isOwner, " or on your own export"), and see where inserts and queries would go.</p>
+              </div>
+              <div class="buttons"><a class="button" href="\(url: KeysRoutes.path)">\(title)</a>\(link)</div>
+            </section>
+            """
     }
 
     func markup() -> String {
