@@ -96,6 +96,7 @@ package struct Platform: Sendable {
         case .sample:
             countQueries(&cluster)
             sample(cluster)
+            abortReshardingWithoutSpace(&cluster)
             observeRentals(cluster)
             observeTraffic(cluster)
         case .batchDue(let load, let client): sendBatch(load: load, client: client, cluster: &cluster)
@@ -113,6 +114,7 @@ package struct Platform: Sendable {
         case .regionMessage(let store, let message): deliver(store: store, message: message)
         case .regionComparison(let store): compareLeaders(store: store)
         case .probeDue(let probe, let writes): sendProbe(probe, writes: writes)
+        case .requestDue(let probe, let request): sendRequest(request, of: probe, cluster: &cluster)
         case .probeArrival(let probe, let operation): arriveProbe(probe, operation: operation, cluster: &cluster)
         case .probeAnswer(let probe, let operation): answerProbe(probe, operation: operation, cluster: &cluster)
         case .stressTick(let test):

@@ -28,6 +28,8 @@ enum PlatformEvent: Sendable, Hashable {
     case regionComparison(store: Int)
     /// A probe's next operation is due.
     case probeDue(probe: Int, writes: Bool)
+    /// An application's next request of one kind is due.
+    case requestDue(probe: Int, request: Int)
     /// A probe's operation arrives at its target.
     case probeArrival(probe: Int, operation: Int)
     /// A probe's operation is answered, or polled for its answer.
@@ -58,6 +60,7 @@ enum PlatformEvent: Sendable, Hashable {
         case .regionMessage(let store, let message): 11 | UInt64(store) << 8 | UInt64(message) << 16
         case .regionComparison(let store): 12 | UInt64(store) << 8
         case .probeDue(let probe, let writes): 13 | UInt64(probe) << 8 | (writes ? 1 << 32 : 0)
+        case .requestDue(let probe, let request): 121 | UInt64(probe) << 8 | UInt64(request) << 16
         case .probeArrival(let probe, let operation): 15 | UInt64(probe) << 8 | UInt64(operation) << 16
         case .probeAnswer(let probe, let operation): 14 | UInt64(probe) << 8 | UInt64(operation) << 16
         case .stressTick(let test): 40 | UInt64(test) << 8

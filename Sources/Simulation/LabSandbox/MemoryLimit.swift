@@ -1,4 +1,5 @@
 import BSON
+import CloudPlatform
 import QueryLanguage
 import ShardCluster
 import ShardStorage
@@ -20,7 +21,7 @@ struct MemoryUse: Sendable {
 extension Sandbox {
     /// Bytes that the stored data take, over all shards. O(collections).
     package var storedBytes: Int64 {
-        var sum = Int64(cluster.servers.dumpBytes)
+        var sum = Int64(cluster.servers.dumpBytes) + platform.applicationBytes
         for slot in cluster.shards.indices {
             cluster.shards[slot].collections.forEachValue { sum += $0.modelBytes }
             sum += cluster.shards[slot].logBytes

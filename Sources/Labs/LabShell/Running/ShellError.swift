@@ -166,6 +166,7 @@ extension CommandError {
         case "elastic": "ElasticError"
         case "events": "EventError"
         case "cluster" where !isClusterUnreachable: "ClusterError"
+        case "app" where !isClusterUnreachable: "AppError"
         case "pools" where !isClusterUnreachable: "PoolError"
         case "regions" where !isClusterUnreachable: "RegionError"
         default: nil

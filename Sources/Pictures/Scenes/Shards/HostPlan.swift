@@ -67,7 +67,8 @@ struct HostPlan: Sendable, Equatable {
     /// With its port if the host runs several processes.
     func name(of host: HostSnapshot) -> String { hosts.count { $0.host == host.host } > 1 ? host.address : host.host }
 
-    var caption: String {
+    /// What keeps a process or a set from working.
+    var trouble: String? {
         if let odd = hosts.first(where: { $0.keyProblem != nil && !$0.isWorking }) {
             let problem = odd.key == .missing ? "runs without a key file" : "has a different key"
             return "\(name(of: odd)) \(problem), so the others will not accept it."
@@ -82,6 +83,10 @@ struct HostPlan: Sendable, Equatable {
                 ? "The processes of \(name) do not know each other until the set is initiated."
                 : "\(name) has no primary. An election needs a few seconds and a majority of the members."
         }
+        return nil
+    }
+
+    var state: String {
         if isUnsharded {
             let primaries = hosts.filter { $0.state == .primary }.map { name(of: $0) }
             guard !primaries.isEmpty else { return "The app connects directly to a standalone server." }
@@ -99,10 +104,13 @@ struct HostPlan: Sendable, Equatable {
 
     var headlines: [Headline] { [Headline("\(processes) of \(hosts.count)", "Processes up", measure: "processes")] }
 
-    var table: SceneTable {
+    func table(marksShardServers: Bool) -> SceneTable {
         SceneTable(
             "Hosts", columns: ["host", "state", "replica set", "shard"],
-            rows: hosts.map { [name(of: $0), $0.summary, $0.replicaSet ?? "", $0.shard ?? ""] })
+            rows: hosts.map { host in
+                let flag = marksShardServers && host.isShardServer ? ", --shardsvr" : ""
+                return [name(of: host), host.summary + flag, host.replicaSet ?? "", host.shard ?? ""]
+            })
     }
 
     func events(since earlier: HostPlan) -> [SceneEvent] {

@@ -9,16 +9,29 @@ struct ShardRequestsDrawing {
     let rows: [ShardRow]
     let canvas: Canvas
 
-    private var app: Rect { canvas.pick(Rect(0, 22, 112, 44), narrow: Rect(0, 20, 88, 37)) }
-    private var router: Rect { canvas.pick(Rect(0, 91, 112, 44), narrow: Rect(0, 76, 88, 37)) }
-    private var balancer: Rect { canvas.pick(Rect(0, 162, 112, 44), narrow: Rect(0, 132, 88, 37)) }
+    private var apps: [AppSnapshot] { scene.apps?.drawn ?? [] }
+
+    /// A second application stands below the router.
+    private var boxes: [Rect] {
+        guard apps.count < 2 else {
+            return canvas.pick(Rect(0, 20, 112, 186), narrow: Rect(0, 19, 88, 152)).rows(
+                4, gap: canvas.pick(12, narrow: 7))
+        }
+        return canvas.pick(
+            [22, 91, 162].map { Rect(0, $0, 112, 44) }, narrow: [20, 76, 132].map { Rect(0, $0, 88, 37) })
+    }
+
+    private var app: Rect { boxes[0] }
+    private var router: Rect { boxes[1] }
+    private var balancer: Rect { boxes[boxes.count - 1] }
 
     func draw() {
         canvas.named(["collection"], drawTitle)
         for row in rows {
             canvas.named(["router", row.name] + (scene.isQueried(row) ? ["queried"] : [])) { drawLane(to: row) }
         }
-        canvas.named(["app", "clients"], drawApp)
+        if apps.isEmpty { canvas.named(["app", "clients"], drawApp) }
+        for (app, box) in zip(apps, [boxes[0], boxes[2]]) { draw(app, in: box) }
         canvas.named(["router"] + (scene.data.axis?.query == nil ? [] : ["queried"]), drawRouter)
         if !scene.data.shards.isEmpty { drawBalancer() }
     }
@@ -51,6 +64,17 @@ struct ShardRequestsDrawing {
             let ink: Ink = row.shards.count == 1 ? scene.ink(ofShard: row.shards[0]) : .accent
             canvas.flow(lane, ink, spacing: 7 * Double(total) / Double(part), key: "dots")
         }
+    }
+
+    private func draw(_ app: AppSnapshot, in box: Rect) {
+        let drawing = AppDrawing(app: app, box: box, canvas: canvas)
+        if case .routers = app.target {
+            drawing.drawLink(box.y < router.y ? .line(box.bottom, router.top) : .line(box.top, router.bottom))
+        } else if let row = rows.first(where: { $0.shards.contains { scene.data.shards[$0].name == app.directShard } })
+        {
+            drawing.drawLink(.lane(box.right, row.box.left.moved(0, row.box.height / 4)))
+        }
+        drawing.drawBox()
     }
 
     private func drawApp() {

@@ -5,6 +5,11 @@ import Wording
 
 extension ShardsScene {
     package func events(since earlier: ShardsScene) -> [SceneEvent] {
+        let ofApps = apps?.events(since: earlier.apps) ?? []
+        return ofApps.filter(\.isFailure) + clusterEvents(since: earlier) + ofApps.filter { !$0.isFailure }
+    }
+
+    private func clusterEvents(since earlier: ShardsScene) -> [SceneEvent] {
         if let hosts { return earlier.hosts.map(hosts.events) ?? [] }
         var sentences = joins(since: earlier)
         if data.collectionMove?.namespace != earlier.data.collectionMove?.namespace {

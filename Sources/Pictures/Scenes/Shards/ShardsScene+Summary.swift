@@ -5,7 +5,8 @@ import Wording
 
 extension ShardsScene {
     package var caption: String {
-        if let hosts { return hosts.caption }
+        if let failure = apps?.trouble { return failure }
+        if let hosts { return hosts.trouble ?? apps?.summary ?? hosts.state }
         guard !data.shards.isEmpty else {
             return atlas == nil
                 ? "There is no cluster yet." : "Atlas is creating the cluster, which takes a few minutes."
@@ -20,7 +21,7 @@ extension ShardsScene {
 
     package var captionIsFailure: Bool {
         if tileText?.markedValue != nil { return true }
-        if probe?.lastError != nil { return true }
+        if probe?.lastError != nil || apps?.trouble != nil { return true }
         guard hosts == nil, !data.shards.isEmpty, trouble == nil else { return false }
         if tiles?.blockBytes != nil { return data.shards.indices.contains(where: isOverloaded) }
         return work?.overload != nil && (request == nil || typicalQuery != nil)
@@ -170,8 +171,8 @@ extension ShardsScene {
     }
 
     package var headlines: [Headline] {
-        if let hosts { return hosts.headlines }
-        var headlines: [Headline] = []
+        if let hosts { return apps?.headlines ?? hosts.headlines }
+        var headlines = apps?.headlines ?? []
         if let failed = load?.failedBatches, failed > 0 {
             headlines.append(Headline(Figure.count(Int(failed)), "Failed batches", isFailure: true))
         }
@@ -197,13 +198,14 @@ extension ShardsScene {
     }
 
     package var level: Level? {
-        guard hosts == nil else { return nil }
+        guard hosts == nil else { return apps?.level }
         if options.contains(.share) {
             let share = Double(data.shards.map(\.documents).min() ?? 0) / Double(max(data.documents, 1))
             return Level("Share of the emptiest shard", 100 * share, unit: "%", measure: "share")
         }
         if let work, !options.contains(.batchTime) { return work.level }
         guard let load else {
+            if let apps { return apps.level }
             if let documentsToDrain { return Level("All documents left to drain", Double(documentsToDrain)) }
             if options.contains(.zones) || options.contains(.allQueries) { return nil }
             guard data.documents > 0, let name = data.namespace?.collection else { return nil }
@@ -220,7 +222,10 @@ extension ShardsScene {
     }
 
     package var tables: [SceneTable] {
-        if let hosts { return [hosts.table] }
+        (hosts.map { [$0.table(marksShardServers: apps != nil)] } ?? shardTables) + (apps.map { [$0.table] } ?? [])
+    }
+
+    private var shardTables: [SceneTable] {
         let future = (atlas?.pending ?? []).map { ($0, "starting") } + planned.map { ($0, "not added yet") }
         let rows = data.shards.indices.map(tableRow) + future.map { [$0.0, $0.1, "0", "0", "0 B", "0"] }
         let title = data.namespace.map { "Shards of \($0.text)" } ?? "Shards"

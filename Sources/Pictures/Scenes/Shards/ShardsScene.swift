@@ -24,13 +24,15 @@ package struct ShardsScene: Scene {
     package static let title = "Shards and keys"
     package static let keywords = [
         "sh.shard", "sh.addShard", "sh.move", "sh.split", "sh.reshard", "Balancer(", "cluster.chunks", "cluster.where",
-        "cluster.shards", "cluster.migrations", "load.start", "servers.",
+        "cluster.shards", "cluster.migrations", "load.start", "servers.", "app.start",
     ]
 
     let data: ShardingSnapshot
     let load: InsertLoadSnapshot?
     /// The newest probe, whichever collection it uses. Nil unless the step asks for it.
     private(set) var probe: RegionalClient?
+    /// With hosts all applications, and otherwise those that use the collection.
+    let apps: AppsView?
     /// The queries per second that loads send to the collection.
     let queryRate: Double
     /// The shards that each query of a load asks, the most first. Empty unless the step asks for `all-queries`.
@@ -126,7 +128,10 @@ package struct ShardsScene: Scene {
         let known = Set(present + (atlas?.pending ?? []))
         planned = names.filter { !$0.contains(".") && !known.contains($0) }
         let showsCollection = !wanted.isEmpty && !(present.isEmpty && planned.isEmpty)
-        hosts = families.isEmpty || showsCollection ? nil : HostPlan(sandbox.cluster.hostSnapshots, focus: focus)
+        let showsHosts = !families.isEmpty && !showsCollection
+        hosts = showsHosts ? HostPlan(sandbox.cluster.hostSnapshots, focus: focus) : nil
+        let running = sandbox.platform.applications(in: sandbox.cluster, since: focus.start)
+        apps = AppsView(running.filter { showsHosts || $0.namespaces.contains { $0 == namespace } })
         let path = tilesPart?.dropFirst("tiles/".count).split(separator: ".").map(String.init)
         let fits = hosts == nil && known.count == present.count && present.count + planned.count <= Tiles.maxShards
         if fits, options.contains(.blocks) {
@@ -195,7 +200,7 @@ package struct ShardsScene: Scene {
     package var extents: [Scale: Double] { [.shardDocuments: maxDocuments, .totalDocuments: Double(data.documents)] }
 
     package func draw(on canvas: Canvas, target: ShardsScene?) {
-        if let hosts { return HostPlanDrawing(plan: hosts, data: data, canvas: canvas).draw() }
+        if let hosts { return HostPlanDrawing(plan: hosts, data: data, apps: apps?.drawn ?? [], canvas: canvas).draw() }
         // A step's text may point at what only a try or a playback shows.
         canvas.named(["new", "hot", "query", "queried", "moves"]) {}
         if let tiles, target == nil { return TilesDrawing(scene: self, tiles: tiles, canvas: canvas).draw() }
@@ -233,11 +238,12 @@ package struct ShardsScene: Scene {
         return work.overloaded.contains(name) || tiles?.blockBytes != nil && work.cpu[name] ?? 0 >= 0.97
     }
 
-    /// The new documents of the shell's last insert, or else of the load's last batches, for each shard.
+    /// The new documents of the shell's last insert, or else of the load's last batches or the applications, for each shard.
     var arrivals: [Int]? {
         if let inserted = data.axis?.inserted { return inserted }
-        guard let load, load.isRunning else { return nil }
-        return data.shards.map { Int(load.shares[$0.name] ?? 0) }
+        if let load, load.isRunning { return data.shards.map { Int(load.shares[$0.name] ?? 0) } }
+        guard let apps, let name = data.namespace else { return nil }
+        return data.shards.map { apps.recentInserts(into: name, on: $0.name) }
     }
 
     /// The shard of each sampled key. Unlike `arrivals`, it includes a chunk that has moved since the last batch.

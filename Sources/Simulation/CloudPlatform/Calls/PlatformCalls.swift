@@ -12,7 +12,8 @@ extension Platform {
     /// All namespaces, in the order in which the reference lists them.
     package static let namespaces: [PlatformNamespace] =
         [
-            clusterNamespace, loadNamespace, metricsNamespace, alertsNamespace, atlasNamespace, ec2Namespace,
+            clusterNamespace, loadNamespace, appNamespace, metricsNamespace, alertsNamespace, atlasNamespace,
+            ec2Namespace,
             filesNamespace, chartsNamespace, regionsNamespace, poolsNamespace, trafficNamespace, stressNamespace,
             databasesNamespace, costNamespace,
         ] + elasticNamespaces + [eventsNamespace]

@@ -4,10 +4,16 @@ import SimKernel
 struct RegionRegistry: Sendable {
     var network = RegionNetwork()
     var stores: [MultiLeaderStore] = []
+    /// Including the applications.
     var probes: [Probe] = []
+    /// The last value of `$$next` in an application's insert.
+    var lastSerial: Int64 = 0
     var users: [RegionUsers] = []
     /// One for each target of probes.
     var logs: [ProbeLog] = []
+
+    /// The probes that `regions.probe` has started.
+    var plainProbes: [Probe] { probes.filter { $0.application == nil } }
 
     func store(named name: String) -> Int? { stores.firstIndex { $0.name == name } }
 

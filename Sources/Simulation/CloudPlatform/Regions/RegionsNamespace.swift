@@ -95,7 +95,8 @@ extension Platform {
             #"{ name: "app", from: "us-east1", store: "cart", reads: 10, writes: 5, duration: "2m" }"#
         ) { platform, call, _ in try platform.beginProbe(call) },
         .reads("probes", [], "Lists the probes.") { platform, _, _ in
-            .array(platform.regions.probes.latest(by: \.specification.name).map { .document(platform.heading($0)) })
+            .array(
+                platform.regions.plainProbes.latest(by: \.specification.name).map { .document(platform.heading($0)) })
         },
         .reads(
             "figures", [.string("probe"), .window],

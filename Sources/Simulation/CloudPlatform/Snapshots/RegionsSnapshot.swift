@@ -44,7 +44,7 @@ extension Platform {
     package func regionSubjects(_ cluster: Cluster) -> [String] {
         let sets = hasCluster ? cluster.presentShards.filter(Self.spansRegions).map(\.name) : []
         let isRegional = !sets.isEmpty
-        let probes = regions.probes.filter { probe in
+        let probes = regions.plainProbes.filter { probe in
             isRegional || RegionLatency.index(of: probe.specification.region) != homeRegion
         }
         return sets + regions.stores.map(\.name) + regions.users.map(\.name) + probes.map(\.specification.name)

@@ -65,7 +65,7 @@ extension Cluster {
                 return try run(definition, request, failure, limit: limit)
             }
             sample(read: request)
-            if request.client != .trusted { noteQuery(request) }
+            if !request.client.isSimulated { noteQuery(request) }
             let before = limit.map { _ in self }
             let wait = loadActivity.waits.isEmpty ? 0 : waitBehindLoads(request)
             request.delay = wait

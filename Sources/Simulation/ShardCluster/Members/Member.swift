@@ -73,7 +73,7 @@ package struct Member: Sendable, Hashable {
     }
 
     /// `host` in the set's configuration.
-    var address: String { alias ?? host }
+    package var address: String { alias ?? host }
 
     package var votes: Int { isConfigured ? settings.votes : 0 }
     package var priority: Double { isConfigured ? settings.priority : 0 }

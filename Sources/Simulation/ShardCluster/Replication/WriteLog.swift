@@ -119,7 +119,7 @@ extension WriteLog.Entry {
 extension Cluster {
     /// Adds a command to the log if it is a client's write, and returns its number.
     mutating func logWrite(_ request: CommandRequest) -> Int? {
-        guard request.client != .trusted, isWrite(request) else { return nil }
+        guard !request.client.isSimulated, isWrite(request) else { return nil }
         let visibility = request.client == .shell ? writeLog.shellVisibility : .visible
         guard visibility != .unrecorded else { return nil }
         let output = Self.output(of: request)

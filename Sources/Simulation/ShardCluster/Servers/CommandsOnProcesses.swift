@@ -80,8 +80,14 @@ extension Cluster {
         }
     }
 
-    /// Refuses a router's command if it needs a shard whose primary was restarted without `--shardsvr`.
+    /// Refuses a router's command if it needs a shard whose primary was restarted without `--shardsvr`, and
+    /// every write to a user's database while there is no shard.
     func requireShardServers(for request: CommandRequest) throws(CommandError) {
+        if request.isOnRouter, request.traits.contains(.changesDocuments), activeShards.isEmpty,
+            !["admin", "config", "local"].contains(request.database)
+        {
+            throw Self.noShard(for: request.database)
+        }
         guard request.isOnRouter, rules.requiresShardServers, let target = request.definition?.target else { return }
         let plain = activeShards.filter { self[$0].replicaSet.primary != nil && !isShardServer(.primary($0)) }
         guard !plain.isEmpty, let name = try? request.namespace() else { return }

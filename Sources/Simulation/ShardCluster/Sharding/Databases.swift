@@ -7,10 +7,12 @@ extension Cluster {
     /// The primary shard of a database, which is created if necessary.
     mutating func databasePrimary(_ name: String) throws(CommandError) -> ShardID {
         if let entry = catalog.database(name) { return entry.primary }
-        guard let primary = leastLoadedShard else {
-            throw .shardNotFound("Database \(name) not found due to No shards found")
-        }
+        guard let primary = leastLoadedShard else { throw Self.noShard(for: name) }
         return try createDatabase(name, on: primary)
+    }
+
+    static func noShard(for database: String) -> CommandError {
+        .shardNotFound("No non-draining shard found").inside("Database \(database) could not be created")
     }
 
     /// - Throws: InvalidNamespace (73), DatabaseDifferCase (13297).

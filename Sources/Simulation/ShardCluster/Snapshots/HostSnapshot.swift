@@ -37,6 +37,8 @@ package struct HostSnapshot: Sendable, Equatable {
     /// Nil if no key is expected here.
     package var key: Key?
     package var hasShell: Bool = false
+    /// Whether it runs with `--shardsvr`.
+    package var isShardServer: Bool = false
 }
 
 extension Cluster {
@@ -85,6 +87,7 @@ extension Cluster {
         var snapshot = host
         let line = process.line
         snapshot.role = line.program == .mongos ? .router : line.role == .config ? .config : .data
+        snapshot.isShardServer = line.role == .shard && process.state != .stopped
         snapshot.port = line.port
         snapshot.commandLine = line.text
         snapshot.replicaSet = line.replicaSet

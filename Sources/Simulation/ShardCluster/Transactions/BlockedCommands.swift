@@ -34,7 +34,7 @@ extension Cluster {
 
     /// Logs a command from outside of transactions. Background loads are omitted, because they would fill the log.
     private mutating func logNonTransactional(_ message: TransactionLog.Message, _ request: CommandRequest) {
-        if request.client != .trusted { transactions.log.append(message) }
+        if !request.client.isSimulated { transactions.log.append(message) }
     }
 
     mutating func block(_ request: CommandRequest) -> OperationID {

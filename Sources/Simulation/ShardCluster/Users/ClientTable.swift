@@ -8,8 +8,13 @@ package struct ClientID: Sendable, Hashable {
 
     /// The cluster itself and the platform, which need no login.
     package static let trusted = ClientID(-1)
+    /// The platform's drivers that have not logged in. Those with a login have lower numbers.
+    static let anonymous = ClientID(-2)
     /// The learner's shell.
     package static let shell = ClientID(0)
+
+    /// Whether its commands come from the simulation, and not from the learner's shell or driver.
+    var isSimulated: Bool { number < 0 }
 
     /// An external client, such as a driver, by the number of its connection.
     package init(connection: Int) {
@@ -54,6 +59,14 @@ struct ClientTable: Sendable {
                 clients.append(newValue)
             }
         }
+    }
+
+    /// The platform's client that is logged in as this user. Creates it if needed.
+    mutating func platformClient(of user: AccountName) -> ClientID {
+        if let known = clients.first(where: { $0.id.isSimulated && $0.users.first == user }) { return known.id }
+        let id = ClientID(clients.reduce(ClientID.anonymous.number) { min($0, $1.id.number) } - 1)
+        clients.append(Client(id: id, users: [user]))
+        return id
     }
 
     /// Ends the logins of dropped users, so that a new user with the same name does not inherit them.

@@ -113,6 +113,8 @@ import Testing
             ("mongodb://a/?retryReads=yes", "retryReads must be true or false"),
             ("mongodb://a/?w=1&w=2", "w is given twice"),
             ("mongodb://a/?readPreferenceTags=EU", "readPreferenceTags: \"EU\" is not name:value"),
+            ("mongodb://a:0", "a port must be"), ("mongodb://me:p@ss@a", "percent-encoded"),
+            ("mongodb://a,b/?directConnection=true", "only one host"),
             ("mongodb://a/?x", "\"x\" is not name=value"),
         ])
     func wrong(text: String, says: String) {

@@ -1,3 +1,4 @@
+import ShardCluster
 import ShellSyntax
 
 /// "mongodb://host:port,host:port/database?options", "host/database", "host", or "set/host:port" as for `sh.addShard`.
@@ -28,7 +29,8 @@ struct Address {
         if let user = rest.lastIndex(of: "@") {
             let name = rest[..<user].prefix { $0 != ":" }
             login = Login(
-                user: Self.percentDecoded(name), password: Self.percentDecoded(rest[name.endIndex..<user].dropFirst()))
+                user: Credentials.percentDecoded(name),
+                password: Credentials.percentDecoded(rest[name.endIndex..<user].dropFirst()))
             rest = rest[rest.index(after: user)...]
         }
         var (first, second): (Substring, Substring) = Self.split(rest)
@@ -47,17 +49,6 @@ struct Address {
     }
 
     private init() {}
-
-    private static func percentDecoded(_ text: Substring) -> String {
-        let parts = text.split(separator: "%", omittingEmptySubsequences: false)
-        var bytes = Array(parts[0].utf8)
-        for part in parts.dropFirst() {
-            let byte = UInt8(part.prefix(2), radix: 16)
-            bytes.append(byte ?? UInt8(ascii: "%"))
-            bytes += part.dropFirst(byte == nil ? 0 : 2).utf8
-        }
-        return String(decoding: bytes, as: UTF8.self)
-    }
 
     private static func split(_ text: Substring) -> (Substring, Substring) {
         let head: Substring = text.prefix { $0 != "/" }

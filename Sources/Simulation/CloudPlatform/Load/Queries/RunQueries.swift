@@ -38,14 +38,17 @@ extension Platform {
         guard loads.loads.contains(where: \.hasQueries) else { return }
         countQueries(&cluster)
         let active = loads.loads.indices.filter { loads.loads[$0].running && loads.loads[$0].hasQueries }
+        let obstacle = reasonForNoQueries(in: cluster)
         for index in loads.loads.indices where loads.loads[index].hasQueries {
-            if loads.loads[index].isLive { loads.loads[index].renewPrices(in: cluster, reroutesNewest: reroutesNewest) }
+            if loads.loads[index].isLive, obstacle == nil {
+                loads.loads[index].renewPrices(in: cluster, reroutesNewest: reroutesNewest)
+            }
             for query in loads.loads[index].queries.indices {
                 loads.loads[index].queries[query].flow = QueryFlow()
-                guard !hasCluster else { continue }
+                guard let obstacle else { continue }
                 loads.loads[index].priced = nil
                 loads.loads[index].queries[query].profile = QueryProfile()
-                loads.loads[index].queries[query].error = .noCluster
+                loads.loads[index].queries[query].error = obstacle
             }
         }
         for index in loads.queues.indices where !runsQueries { loads.queues[index].resetBatchShare() }
@@ -68,6 +71,14 @@ extension Platform {
         guard !active.isEmpty, !loads.queries.isScheduled else { return }
         loads.queries.isScheduled = true
         queue.schedule(.queryStep, at: (now / QueryNetwork.step + 1) * QueryNetwork.step)
+    }
+
+    /// Why no query can reach a shard, whichever collection it reads.
+    private func reasonForNoQueries(in cluster: Cluster) -> CommandError? {
+        guard hasCluster else { return .noCluster }
+        guard cluster.servers.isInUse else { return nil }
+        if cluster.defaultNode == .nowhere { return .hostUnreachable("No router is running.") }
+        return cluster.activeShards.isEmpty ? CommandError(.shardNotFound, "The cluster has no shards.") : nil
     }
 
     private mutating func stations(in cluster: Cluster) -> [QueryStation] {
@@ -142,11 +153,7 @@ extension LoadQuery {
         for (slot, (rate, work)) in zip(flow.rates, profile.work).enumerated() where rate > 0 {
             cluster.countLoadReads(
                 count(rate), on: ShardID(slot), keys: count(rate * work.keys), documents: count(rate * work.documents))
-            var uses = work.plans.flatMap(\.indexes)
-            while let index = uses.first {
-                let weight = zip(work.plans, work.weights).reduce(0.0) { $1.0.indexes.contains(index) ? $0 + $1.1 : $0 }
-                let share = weight / work.weights.reduce(0, +)
-                uses.removeAll { $0 == index }
+            for (index, share) in work.indexShares {
                 cluster.countLoadReads(count(rate * share), ofIndex: index, of: template.namespace, on: ShardID(slot))
             }
             WorkMeter.spend(2)

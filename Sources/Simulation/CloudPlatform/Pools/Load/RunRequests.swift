@@ -103,7 +103,9 @@ extension Platform {
             for: client.specification.name)
         let database = pools.runs[pools.requests[request].run].specification.namespace.database
         let home = cluster.pathDelay(from: .client, to: server.node)
-        switch cluster.begin(command, database: database, on: server.address) {
+        let hasAccessControl = client.specification.hasAccessControl
+        let sender = hasAccessControl ? cluster.client(loggedInWith: client.specification.login) : .trusted
+        switch cluster.begin(command, database: database, on: server.address, as: sender) {
         case .reply(let reply, let latency):
             pools.requests[request].reply = reply
             // The latency includes one round trip, which is simulated separately here.

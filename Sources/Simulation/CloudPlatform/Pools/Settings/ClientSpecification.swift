@@ -27,6 +27,9 @@ package struct ClientSpecification: Sendable, Hashable {
     let writeConcern: BSONDocument
     let retryReads: Bool
     let retryWrites: Bool
+    /// False without a connection string, for a client that may do everything.
+    let hasAccessControl: Bool
+    let login: Credentials?
 
     static let instanceLimit: Int64 = 50
     /// The maximum number of connections across all pools of a client.
@@ -37,11 +40,12 @@ package struct ClientSpecification: Sendable, Hashable {
 }
 
 extension Platform {
-    /// - Throws: BadValue (2), TypeMismatch (14), FailedToParse (9), IllegalOperation (20).
+    /// - Throws: BadValue (2), TypeMismatch (14), FailedToParse (9), AuthenticationFailed (18), IllegalOperation (20).
     func clientSpecification(
         _ name: String, _ given: Options, cluster: Cluster
     ) throws(CommandError) -> ClientSpecification {
         let uri = try given.string("uri").map { text throws(CommandError) in try DriverURI(text) }
+        if uri?.isDirect == true { throw .badValue("\(given.owner) does not support directConnection.") }
         let options = try Self.merged(given, uri)
         let preference = try Self.readPreference(options)
         let region = try given.region("from")
@@ -63,11 +67,15 @@ extension Platform {
                 "\(given.owner): maxStalenessSeconds must be at least heartbeatFrequencyMS and 10 seconds."
             )
         }
+        let server: NodeAddress = if case .set(let shard) = target { .primary(shard) } else { .router(0) }
+        var login = uri?.login
+        try login?.verify(on: server, in: cluster)
         return ClientSpecification(
             name: name, target: target, region: region ?? configuration.region.name, instances: instances,
             settings: settings, preference: preference.value, preferenceDocument: preference.document,
             readConcern: try Self.readConcern(options), writeConcern: try Self.writeConcern(options),
-            retryReads: try options.bool("retryReads") ?? true, retryWrites: try options.bool("retryWrites") ?? true)
+            retryReads: try options.bool("retryReads") ?? true, retryWrites: try options.bool("retryWrites") ?? true,
+            hasAccessControl: uri != nil && cluster.requiresLogin(server), login: login)
     }
 
     /// Merges the options of the document with those of the connection string.
@@ -84,7 +92,7 @@ extension Platform {
         return Options(fields, of: given.owner, ClientSpecification.options + DriverURI.options)
     }
 
-    private static func readPreference(
+    fileprivate static func readPreference(
         _ options: Options
     ) throws(CommandError) -> (value: ReadPreference, document: BSONDocument, maxStaleness: Int64?) {
         var document: BSONDocument
@@ -99,14 +107,14 @@ extension Platform {
         return (preference, document, preference.maxStaleness)
     }
 
-    private static func readConcern(_ options: Options) throws(CommandError) -> BSONDocument {
+    fileprivate static func readConcern(_ options: Options) throws(CommandError) -> BSONDocument {
         if let level = try options.string("readConcernLevel") ?? options.value("readConcern")?.string {
             return ["level": .string(level)]
         }
         return try options.options("readConcern")?.document ?? BSONDocument()
     }
 
-    private static func writeConcern(_ options: Options) throws(CommandError) -> BSONDocument {
+    fileprivate static func writeConcern(_ options: Options) throws(CommandError) -> BSONDocument {
         var concern = try options.options("writeConcern")?.document ?? BSONDocument()
         for (name, field) in [("w", "w"), ("journal", "j"), ("wtimeoutMS", "wtimeout")] {
             if let value = options.document[name] { concern.append(field, value) }
@@ -142,5 +150,21 @@ extension Platform {
             if !routers.contains(router) { routers.append(router) }
         }
         return .routers(routers)
+    }
+}
+
+extension DriverURI {
+    /// The fields that its options add to each read command and each write command.
+    var commandOptions: (read: BSONDocument, write: BSONDocument) {
+        get throws(CommandError) {
+            let given = Options(options, of: "uri", ClientSpecification.options + Self.options)
+            let preference = try Platform.readPreference(given)
+            var read = BSONDocument()
+            if preference.value.mode != .primary { read["$readPreference"] = .document(preference.document) }
+            let concern = try Platform.readConcern(given)
+            if !concern.isEmpty { read["readConcern"] = .document(concern) }
+            guard ["w", "journal", "wtimeoutMS"].contains(where: { options[$0] != nil }) else { return (read, [:]) }
+            return (read, ["writeConcern": .document(try Platform.writeConcern(given))])
+        }
     }
 }

@@ -3,26 +3,30 @@ import QueryLanguage
 import ShardCluster
 import Signatures
 
-/// Parses `mongodb://user@host,host/database?name=value&...` into hosts and options with canonical names.
+/// Parses `mongodb://user:password@host,host/database?name=value&...` into a login, hosts and options with canonical names.
 struct DriverURI: Sendable, Hashable {
     let hosts: [String]
     /// Numbers and flags are converted. `readPreferenceTags` may be repeated, and becomes an array of documents.
     let options: BSONDocument
+    let login: Credentials?
+    /// Whether the driver talks only to its one host, even if that is in a set.
+    let isDirect: Bool
 
+    static let maxBytes = 4_096
     private static let scheme = "mongodb://"
     private static let numbers = PoolSettings.options.map(\.name) + ["maxStalenessSeconds", "wtimeoutMS"]
-    private static let flags = ["retryWrites", "retryReads", "journal"]
-    private static let texts = ["replicaSet", "readPreference", "readConcernLevel", "w"]
+    private static let flags = ["retryWrites", "retryReads", "journal", "directConnection"]
+    private static let texts = ["replicaSet", "readPreference", "readConcernLevel", "w", "authSource"]
     /// Options without an effect here: they concern only how a connection is made.
     private static let ignored = [
         "ssl", "tls", "tlsCAFile", "tlsCertificateKeyFile", "tlsCertificateKeyFilePassword", "tlsInsecure",
-        "tlsAllowInvalidCertificates", "tlsAllowInvalidHostnames", "authSource", "authMechanism",
+        "tlsAllowInvalidCertificates", "tlsAllowInvalidHostnames", "authMechanism",
         "authMechanismProperties", "appName", "connectTimeoutMS", "compressors", "zlibCompressionLevel",
     ]
 
     /// - Throws: FailedToParse (9).
     init(_ text: String) throws(CommandError) {
-        guard text.utf8.count <= 4_096 else { throw Self.problem("it is longer than 4,096 bytes") }
+        guard text.utf8.count <= Self.maxBytes else { throw Self.problem("it is longer than 4,096 bytes") }
         guard !text.hasPrefix("mongodb+srv://") else {
             throw Self.problem("this simulator has no DNS for mongodb+srv://. Name the hosts after \"mongodb://\"")
         }
@@ -31,10 +35,9 @@ struct DriverURI: Sendable, Hashable {
         }
         let halves = text.dropFirst(Self.scheme.count).split(
             separator: "?", maxSplits: 1, omittingEmptySubsequences: false)
-        let address = halves[0].split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)[0]
-        let parts = address.split(separator: "@", maxSplits: 1, omittingEmptySubsequences: false)
-        hosts = (parts.last ?? "").split(separator: ",").map(String.init)
-        guard !hosts.isEmpty else { throw Self.problem("a host is needed after \"mongodb://\"") }
+        let path = halves[0].split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)
+        let parts = path[0].split(separator: "@", omittingEmptySubsequences: false)
+        hosts = try Self.hosts(in: parts[parts.count - 1])
         var options = BSONDocument()
         var tags: [BSONValue] = []
         for pair in halves.count > 1 ? halves[1].split(separator: "&") : [] {
@@ -49,7 +52,34 @@ struct DriverURI: Sendable, Hashable {
             options.append(name, value)
         }
         if !tags.isEmpty { options.append("readPreferenceTags", .array(tags)) }
+        isDirect = options["directConnection"] == true
+        guard !isDirect || hosts.count == 1 else { throw Self.problem("directConnection allows only one host") }
+        let database = options["authSource"]?.string ?? path.dropFirst().first { !$0.isEmpty }.map(String.init)
+        login = try Self.login(parts.dropLast(), database: database ?? "admin")
         self.options = options
+    }
+
+    private static func hosts(in text: Substring) throws(CommandError) -> [String] {
+        let hosts = text.split(separator: ",").map(String.init)
+        guard !hosts.isEmpty else { throw problem("a host is needed after \"mongodb://\"") }
+        for host in hosts {
+            let port = host.drop { $0 != ":" }
+            guard port.isEmpty || UInt16(port.dropFirst()) ?? 0 > 0 else {
+                throw problem("a port must be from 1 to 65535. In a password, percent-encode / and ?")
+            }
+        }
+        return hosts
+    }
+
+    /// - Parameter parts: The texts before each `@`.
+    private static func login(_ parts: ArraySlice<Substring>, database: String) throws(CommandError) -> Credentials? {
+        guard let fields = parts.first?.split(separator: ":", omittingEmptySubsequences: false) else { return nil }
+        guard parts.count == 1, fields.count == 2, !fields[0].isEmpty else {
+            throw problem("a login must be user:password, with each @ and : in them percent-encoded")
+        }
+        return Credentials(
+            user: Credentials.percentDecoded(fields[0]), password: Credentials.percentDecoded(fields[1]),
+            database: database)
     }
 
     /// Parses a tag set such as "region:EU_WEST_1,provider:AWS". An empty set matches any member.

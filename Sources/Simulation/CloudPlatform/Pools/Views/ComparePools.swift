@@ -79,7 +79,8 @@ extension ClientSpecification {
         return ClientSpecification(
             name: name, target: target, region: region, instances: instances, settings: settings,
             preference: preference, preferenceDocument: preferenceDocument, readConcern: readConcern,
-            writeConcern: writeConcern, retryReads: retryReads, retryWrites: retryWrites)
+            writeConcern: writeConcern, retryReads: retryReads, retryWrites: retryWrites,
+            hasAccessControl: hasAccessControl, login: login)
     }
 }
 

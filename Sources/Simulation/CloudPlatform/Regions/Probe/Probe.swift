@@ -17,6 +17,8 @@ struct Probe: Sendable {
         /// The session and transaction number of a retryable write.
         var transaction: ProbeSessions.Transaction?
         var isRetry = false
+        /// Set for the requests of an application.
+        var request: Application.Sent?
     }
 
     enum State: Sendable, Hashable {
@@ -34,17 +36,19 @@ struct Probe: Sendable {
         case failure(code: Int32)
     }
 
-    /// A kind of failure, with the message of its first occurrence.
+    /// A kind of failure, with its first message, or its latest for an application, whose URI changes.
     struct Failure: Sendable, Hashable {
         let code: Int32
         let name: String
         let message: String
     }
 
-    let specification: ProbeSpecification
+    var specification: ProbeSpecification
     /// The index of the target's log.
     let log: Int
     let began: Micros
+    var ends: Micros
+    var application: Application?
     var operations = PersistentArray<Operation>()
     private(set) var failures: [Failure] = []
     var sessions = ProbeSessions()
@@ -54,19 +58,27 @@ struct Probe: Sendable {
         self.specification = specification
         self.log = log
         began = time
+        ends = time + specification.duration
     }
 
-    var ends: Micros { began + specification.duration }
+    /// Whether the operation is sent again after a transient error.
+    func retries(_ operation: Operation) -> Bool {
+        connection(of: operation)?.retries(writes: operation.isWrite) ?? specification.retries
+    }
 
     mutating func note(_ error: CommandError) -> Outcome {
-        if !failures.contains(where: { $0.code == error.code }) {
-            failures.append(Failure(code: error.code, name: error.codeName, message: error.message))
+        let failure = Failure(code: error.code, name: error.codeName, message: error.message)
+        if let known = failures.firstIndex(where: { $0.code == error.code }) {
+            if application != nil { failures[known] = failure }
+        } else {
+            failures.append(failure)
         }
         return .failure(code: error.code)
     }
 
     func hash(into trace: inout TraceHash) {
         trace.combine(specification.name)
+        application?.hash(into: &trace)
         trace.combine(UInt64(operations.count))
         for operation in operations {
             if case .ended(let outcome, let time) = operation.state {

@@ -13,13 +13,18 @@ extension Probe {
     /// A write sets the number that reads check, and leaves its mark in the document so that a loss can be detected.
     func command(_ operation: Int, on namespace: Namespace) -> BSONDocument {
         let entry = operations[operation]
+        let session = entry.transaction.map { sessions.fields($0) } ?? BSONDocument()
+        if var command = request(of: entry)?.command(for: entry), let connection = connection(of: entry) {
+            command.append(fieldsOf: entry.isWrite ? connection.writeOptions : connection.readOptions)
+            command.append(fieldsOf: session)
+            return command
+        }
         let filter: BSONDocument = ["_id": .string(specification.key(entry.key))]
         guard let number = entry.number else {
             return BSONDocument(
                 [("find", .string(namespace.collection)), ("filter", .document(filter)), ("limit", 1)]
                     + Array(specification.readOptions.map { ($0.key, $0.value) }))
         }
-        let session = entry.transaction.map { sessions.fields($0) } ?? BSONDocument()
         return BSONDocument(
             write(number, filter: filter, to: namespace.collection)
                 + (Array(specification.writeOptions) + Array(session)).map { ($0.key, $0.value) })
@@ -33,10 +38,7 @@ extension Probe {
             ]
             return [("insert", .string(collection)), ("documents", [.document(document)])]
         }
-        let mark = ProbeMark(number)
-        let change: BSONDocument = [
-            "$set": ["n": .int64(Int64(number))], "$bit": ["marks.\(mark.word)": ["or": .int64(mark.bit)]],
-        ]
+        let change: BSONDocument = ["$set": ["n": .int64(Int64(number))], "$bit": ProbeMark(number).change]
         let update: BSONDocument = ["q": .document(filter), "u": .document(change), "upsert": true]
         return [("update", .string(collection)), ("updates", [.document(update)])]
     }
@@ -51,6 +53,11 @@ struct ProbeMark {
         word = String(number / Int64.bitWidth)
         bit = 1 << Int64(number % Int64.bitWidth)
     }
+
+    /// The operand of `$bit` that sets it.
+    var change: BSONValue { ["marks.\(word)": ["or": .int64(bit)]] }
+
+    func isSet(in document: BSONDocument) -> Bool { (document.value(at: ["marks", word])?.int64 ?? 0) & bit != 0 }
 }
 
 /// Reads the cluster's replies for a probe.

@@ -16,8 +16,8 @@ extension Platform {
     }
 
     func probe(named name: String) throws(CommandError) -> Probe {
-        guard let probe = regions.probes.last(where: { $0.specification.name == name }) else {
-            let names = regions.probes.map(\.specification.name).joined(separator: ", ")
+        guard let probe = regions.plainProbes.last(where: { $0.specification.name == name }) else {
+            let names = regions.plainProbes.map(\.specification.name).joined(separator: ", ")
             throw .badValue(
                 "There is no probe \"\(name)\". "
                     + (names.isEmpty ? "regions.probe({...}) starts one." : "Available: \(names)."))

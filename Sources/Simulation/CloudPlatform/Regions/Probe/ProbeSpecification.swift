@@ -17,8 +17,8 @@ struct ProbeSpecification: Sendable, Hashable {
     let region: String
     let target: Target
     /// Operations per second.
-    let reads: Double
-    let writes: Double
+    var reads: Double
+    var writes: Double
     /// Whether each write inserts a new document instead of updating one of the keys.
     let inserts: Bool
     /// Keys that the operations spread over: "probe-1", "probe-2" and so on.
@@ -44,7 +44,7 @@ extension Platform {
     func probeSpecification(_ options: Options) throws(CommandError) -> ProbeSpecification {
         let name = try options.required("name")
         let namesakes = regions.probes.filter { $0.specification.name == name }
-        guard namesakes.allSatisfy({ rules.reusesProbeNames && now >= $0.ends }) else {
+        guard namesakes.allSatisfy({ rules.reusesProbeNames && now >= $0.ends && $0.application == nil }) else {
             throw Names.inUse("probe", name)
         }
         let reads = try options.number("reads") ?? 0

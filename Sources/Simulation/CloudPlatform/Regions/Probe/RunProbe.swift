@@ -90,19 +90,24 @@ extension Platform {
         if case .waiting(let command) = entry.state, now - entry.started < regions.probes[index].specification.timeout,
             !cluster.operations.hasAnswered(command)
         {
-            return queue.schedule(.probeAnswer(probe: index, operation: operation), at: now + Self.replyPollInterval)
+            // An application waits much longer than a probe, so it backs off.
+            let pause = max(Self.replyPollInterval, entry.request == nil ? 0 : (now - entry.started) / 16)
+            let deadline = entry.request == nil ? .max : entry.started + regions.probes[index].specification.timeout
+            return queue.schedule(.probeAnswer(probe: index, operation: operation), at: min(now + pause, deadline))
         }
         let specification = regions.probes[index].specification
         switch entry.state {
         case .answered(let outcome):
             regions.probes[index].operations[operation].state = .ended(outcome, now)
             regions.probes[index].tally.add(entry, outcome, at: now)
-            if outcome == .success, let number = entry.number, specification.acknowledges {
+            if entry.request != nil {
+                countRequest(index, operation, outcome, in: cluster)
+            } else if outcome == .success, let number = entry.number, specification.acknowledges {
                 regions.logs[regions.probes[index].log].acknowledge(number, at: now)
             }
         case .waiting(let command):
             if let (reply, latency) = cluster.poll(command) {
-                finish(index, operation, reply, latency: latency)
+                finish(index, operation, reply, latency: latency, in: cluster)
             } else {
                 giveUp(index, operation, .networkTimeout(specification.timeout))
             }
@@ -112,11 +117,20 @@ extension Platform {
 
     private mutating func inCluster(_ namespace: Namespace, _ index: Int, _ operation: Int, cluster: inout Cluster) {
         guard hasCluster else { return giveUp(index, operation, .noCluster) }
+        var node: NodeAddress?
+        var client = ClientID.trusted
+        var database = namespace.database
+        if let request = regions.probes[index].request(of: regions.probes[index].operations[operation]) {
+            guard let connection = connect(index, operation, cluster: &cluster) else { return }
+            node = connection.node
+            client = connection.client
+            database = request.template.namespace.database
+        }
         takeSession(index, operation)
         let command = regions.probes[index].command(operation, on: namespace)
         noteTraffic(command, of: index)
-        switch cluster.begin(command, database: namespace.database) {
-        case .reply(let reply, let latency): finish(index, operation, reply, latency: latency)
+        switch cluster.begin(command, database: database, on: node, as: client) {
+        case .reply(let reply, let latency): finish(index, operation, reply, latency: latency, in: cluster)
         case .waiting(let waiting):
             regions.probes[index].operations[operation].state = .waiting(waiting)
             queue.schedule(.probeAnswer(probe: index, operation: operation), at: now + Self.replyPollInterval)
@@ -134,7 +148,9 @@ extension Platform {
     private mutating func takeSession(_ index: Int, _ operation: Int) {
         let specification = regions.probes[index].specification
         let entry = regions.probes[index].operations[operation]
-        guard entry.isWrite, !entry.isRetry, specification.retries, specification.acknowledges else { return }
+        guard entry.isWrite, !entry.isRetry, regions.probes[index].retries(entry), specification.acknowledges else {
+            return
+        }
         regions.probes[index].operations[operation].transaction = regions.probes[index].sessions.begin(&generator)
     }
 
@@ -142,7 +158,7 @@ extension Platform {
     private mutating func sendAgain(_ index: Int, _ operation: Int, after latency: Micros) -> Bool {
         let specification = regions.probes[index].specification
         let entry = regions.probes[index].operations[operation]
-        guard specification.retries, !entry.isRetry, !entry.isWrite || entry.transaction != nil,
+        guard regions.probes[index].retries(entry), !entry.isRetry, !entry.isWrite || entry.transaction != nil,
             regions.network.connects(specification.region, configuration.region.name)
         else { return false }
         regions.probes[index].operations[operation].isRetry = true
@@ -153,7 +169,9 @@ extension Platform {
     }
 
     /// The cluster has replied; the reply travels back.
-    private mutating func finish(_ index: Int, _ operation: Int, _ reply: BSONDocument, latency: Micros) {
+    private mutating func finish(
+        _ index: Int, _ operation: Int, _ reply: BSONDocument, latency: Micros, in cluster: Cluster
+    ) {
         noteTraffic(reply, of: index)
         if RetryableErrors.ask(for: reply), sendAgain(index, operation, after: latency) { return }
         if let transaction = regions.probes[index].operations[operation].transaction {
@@ -163,6 +181,8 @@ extension Platform {
         let outcome: Probe.Outcome
         if let error = ProbeReply.error(in: reply) {
             outcome = regions.probes[index].note(error)
+        } else if regions.probes[index].application != nil {
+            outcome = judgeRequest(index, operation, reply, in: cluster)
         } else {
             if !isWrite { judge(index, operation, showing: ProbeReply.number(in: reply)) }
             outcome = .success
@@ -179,7 +199,7 @@ extension Platform {
     }
 
     /// An answer that finds the link cut, or comes too late, is dropped.
-    private mutating func send(
+    mutating func send(
         _ outcome: Probe.Outcome, to index: Int, _ operation: Int, from region: String, after latency: Micros = 0
     ) {
         let specification = regions.probes[index].specification
@@ -193,7 +213,7 @@ extension Platform {
     }
 
     /// Fails the operation when its timeout expires.
-    private mutating func giveUp(_ index: Int, _ operation: Int, _ error: CommandError) {
+    mutating func giveUp(_ index: Int, _ operation: Int, _ error: CommandError) {
         let outcome = regions.probes[index].note(error)
         regions.probes[index].operations[operation].state = .answered(outcome)
         let deadline = regions.probes[index].operations[operation].started + regions.probes[index].specification.timeout

@@ -50,7 +50,7 @@ extension Cluster {
                     if isOrdered { break }
                 }
             }
-            if request.client != .trusted { noteInsert(documents, into: name, route, batch) }
+            if !request.client.isSimulated { noteInsert(documents, into: name, route, batch) }
             if request.isOnRouter {
                 for slot in batch.written.indices where batch.written[slot] > 0 {
                     countRouted(.insert, batch.written[slot], on: ShardID(slot))
@@ -88,6 +88,7 @@ extension Cluster {
         let shard = try route.shard(for: document)
         var isCapped = false
         let id = try change(name, on: shard) { stored throws(CommandError) in
+            try stored.requireInsertable()
             if let options = stored.options {
                 if request?.bypassesValidation != true { try options.check(document) }
                 isCapped = options.capped != nil
