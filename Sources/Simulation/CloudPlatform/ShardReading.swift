@@ -1,4 +1,4 @@
-import ShardCluster
+package import ShardCluster
 import ShardStorage
 
 /// The statistics of a shard that latencies, disk usage and metrics are computed from.
@@ -53,6 +53,23 @@ extension Platform {
     /// The disk usage that statistics and metrics show.
     func usedGB(_ reading: ShardReading) -> Double {
         reading.hasFullDiskFault ? Double(hardware[reading.name].diskGB) : reading.diskUsedGB
+    }
+
+    /// Expands the disks that are nearly full, and records their peak usage.
+    package mutating func observeDisks(_ cluster: Cluster) {
+        for reading in cluster.shardReadings { hardware.observe(reading, model: rules.tierModel) }
+    }
+
+    package func peakDiskBytes(of shard: ShardID, in cluster: Cluster) -> Int64 {
+        let reading = ShardReading(shard, in: cluster)
+        return Int64(max(reading.diskUsedGB, hardware.peakUsedGB[reading.name] ?? 0) * Volume.bytesPerGB)
+    }
+
+    func abortReshardingWithoutSpace(_ cluster: inout Cluster) {
+        guard cluster.resharding != nil else { return }
+        for reading in cluster.shardReadings where hardware[reading.name].isFull(used: usedGB(reading)) {
+            cluster.abortResharding(forFullDiskOf: reading.id)
+        }
     }
 
     func describeDisks(to cluster: inout Cluster) {

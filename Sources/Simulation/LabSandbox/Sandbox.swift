@@ -36,6 +36,11 @@ package struct Sandbox: Sendable {
         get { cluster.indexBuildRate }
         set { cluster.indexBuildRate = newValue }
     }
+    /// See `Cluster.copyBytesPerSecond`.
+    package var copyBytesPerSecond: Int64? {
+        get { cluster.copyBytesPerSecond }
+        set { cluster.copyBytesPerSecond = newValue }
+    }
     /// See `Cluster.configurationParser`.
     package var configurationParser: ConfigurationParser? {
         get { cluster.configurationParser }
@@ -96,6 +101,7 @@ package struct Sandbox: Sendable {
                 hasFileOwners: configuration.models.hasFileOwners),
             generator: generator.split(), at: start)
         cluster.indexBuildRate = configuration.indexBuildRate
+        cluster.copyBytesPerSecond = configuration.copySpeed.map { Int64($0) << 20 }
         cluster.nameLocalhost(configuration.localhostNames)
         platform = Platform(
             PlatformConfiguration(
@@ -135,7 +141,7 @@ package struct Sandbox: Sendable {
     /// - Returns: The reply, which always has `ok`.
     package mutating func run(
         _ command: BSONDocument, database: String, on node: String? = nil, every interval: Micros = .max,
-        from first: Micros = .max, _ look: (borrowing Sandbox) -> Void = { _ in }
+        from first: Micros = .max, _ look: (inout Sandbox) -> Void = { _ in }
     ) -> BSONDocument {
         guard platform.hasCluster else { return CommandError.noCluster.reply }
         do throws(CommandError) {
@@ -155,6 +161,18 @@ package struct Sandbox: Sendable {
             return error.reply
         }
     }
+
+    /// Aborts or commits a resharding, as a command has done on a copy of the sandbox.
+    package mutating func apply(_ request: Resharding.Request) { cluster.apply(request) }
+
+    /// See `Cluster.weigh`. Disks that grow automatically do so at once.
+    package mutating func weigh(_ name: Namespace, as sizeBytes: Int64) throws(CommandError) {
+        try cluster.weigh(name, as: sizeBytes)
+        platform.observeDisks(cluster)
+    }
+
+    /// The most that the disk of a shard's primary has held.
+    package func peakDiskBytes(of shard: ShardID) -> Int64 { platform.peakDiskBytes(of: shard, in: cluster) }
 
     /// Labels a session in the sequence diagram.
     package mutating func nameSession(_ id: BSONBinary, _ name: String) { cluster.nameSession(id, name) }
@@ -226,7 +244,7 @@ package struct Sandbox: Sendable {
     }
 
     mutating func awaitReply(
-        of operation: OperationID, every interval: Micros, from first: Micros, _ look: (borrowing Sandbox) -> Void
+        of operation: OperationID, every interval: Micros, from first: Micros, _ look: (inout Sandbox) -> Void
     ) throws(CommandError) -> BSONDocument {
         let deadline = now + Limits.command
         var pause = first
@@ -242,7 +260,7 @@ package struct Sandbox: Sendable {
             }
             if pause < next {
                 advance(to: pause)
-                look(self)
+                look(&self)
                 pause = max(now, pause + interval)
             } else {
                 advance(to: next)

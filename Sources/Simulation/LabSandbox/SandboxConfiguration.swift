@@ -37,8 +37,11 @@ package struct SandboxConfiguration: Sendable, Hashable {
     package var maxLifetime: Micros
     package var models = ModelOptions()
     var indexBuildRate: Int?
+    /// In MB/s.
+    var copySpeed: Int?
 
     package static let indexBuildRates: ClosedRange<Int> = 1...1_000_000
+    package static let copySpeeds: ClosedRange<Int> = 1...10_000
 
     package init(
         shards: Int = 2, replicas: Int = 3, tier: String = "M40", region: String = "EU_WEST_2", names: [String]? = nil,
@@ -60,7 +63,8 @@ package struct SandboxConfiguration: Sendable, Hashable {
     /// The keys of a lab file. `init(parameters:)` also knows those of legacy editions.
     package static let keys = [
         "shards", "replicas", "tier", "region", "regions", "names", "routers", "auth", "hosts", "filesystemCache",
-        "realisticOplog", "indexBuildRate", "compose", "files", "settle", "localhost", "fileOwners", "prometheus",
+        "realisticOplog", "indexBuildRate", "copySpeed", "compose", "files", "settle", "localhost", "fileOwners",
+        "prometheus",
     ]
 
     package init(parameters: BSONDocument) throws(SandboxProblem) {
@@ -92,6 +96,7 @@ package struct SandboxConfiguration: Sendable, Hashable {
             case "prometheus": models.hasPrometheus = try Self.flag(value, key)
             case "keepFileSizes": models.keepsFileSizes = try Self.flag(value, key)
             case "indexBuildRate": indexBuildRate = try Self.count(value, key, in: Self.indexBuildRates)
+            case "copySpeed": copySpeed = try Self.count(value, key, in: Self.copySpeeds)
             case "loadTest": models.loadTestVersion = try Self.count(value, key, in: ModelOptions.loadTestVersions)
             default:
                 throw SandboxProblem(

@@ -30,6 +30,8 @@ package struct Cluster: Sendable {
     package internal(set) var timeline = Timeline()
     /// The running resharding operation. Like the server, the cluster allows only one at a time.
     package internal(set) var resharding: Resharding?
+    /// Lets `meanwhile` repeat on the cluster what its second function has asked of a copy.
+    package internal(set) var lastReshardingRequest: Resharding.Request?
 
     /// The current rolling update or the last one.
     package internal(set) var tierUpdate: TierUpdate?
@@ -103,6 +105,8 @@ package struct Cluster: Sendable {
     package var hidesFaults = false
     /// The documents per second that each shard scans for new indexes; nil if createIndexes takes effect at once.
     package var indexBuildRate: Int?
+    /// The speed at which a shard receives data; nil for the rates of `MigrationTimes`.
+    package var copyBytesPerSecond: Int64?
     /// Only set by tests.
     package var injectedBugs: Set<InjectedBug> = []
 

@@ -41,11 +41,9 @@ extension Cluster {
     /// O(collections), independent of documents and chunks.
     private func facts(_ id: ShardID) -> ShardFacts {
         let shard = self[id]
-        let stored = shard.collections.reduce(into: DocumentTotals()) { sum, share in
-            sum = sum + DocumentTotals(count: share.1.count, bytes: share.1.dataBytes)
-        }
-        let orphans = shard.orphans.reduce(into: DocumentTotals()) { sum, range in
-            sum = sum + DocumentTotals(count: range.documents, bytes: range.bytes)
+        let stored = shard.collections.reduce(DocumentTotals()) { $0 + $1.1.weightedTotals }
+        let orphans = shard.orphans.reduce(DocumentTotals()) { sum, range in
+            sum + weight(of: range.namespace).scaled(DocumentTotals(count: range.documents, bytes: range.bytes))
         }
         return ShardFacts(
             id: id, name: shard.name, host: shard.replicaSet.connectionString, tier: shard.replicaSet.tier,
@@ -60,15 +58,16 @@ extension Cluster {
     /// - Throws: NamespaceNotSharded (118).
     package func chunkFacts(_ name: Namespace) throws(CommandError) -> [ChunkFacts] {
         let entry = try shardedCollection(name)
+        let weight = weight(of: name)
         return entry.chunks.chunks.map { chunk in
-            let share = share(of: chunk.range, in: entry, on: chunk.shard)
+            let share = weight.scaled(share(of: chunk.range, in: entry, on: chunk.shard))
             return ChunkFacts(
                 min: chunk.min.document, max: chunk.max.document, shard: self[chunk.shard].name,
                 documents: share.count, bytes: share.bytes, jumbo: chunk.jumbo)
         }
     }
 
-    /// Documents of a namespace that a shard owns, without orphans; O(orphaned ranges).
+    /// Stored documents of a namespace that a shard owns, without orphans; O(orphaned ranges).
     package func ownedTotals(of name: Namespace, on shard: ShardID) -> DocumentTotals {
         let stored = shards[shard.slot].collections.read(name) { DocumentTotals(count: $0.count, bytes: $0.dataBytes) }
         var owned = stored ?? DocumentTotals()

@@ -83,13 +83,20 @@ extension NamespaceMap<CollectionEntry> {
 }
 
 extension NamespaceMap<StoredCollection> {
+    /// Weighted.
     package var totals: (documents: Int64, bytes: Int64) {
         var totals: (documents: Int64, bytes: Int64) = (0, 0)
         forEachValue {
-            totals.documents += Int64($0.count)
-            totals.bytes += $0.dataBytes
+            totals.documents += Int64($0.weightedCount)
+            totals.bytes += $0.weightedBytes
         }
         return totals
+    }
+
+    var sizesHash: UInt64 {
+        var hash = TraceHash()
+        forEachValue { hash.combine($0.weightedBytes) }
+        return hash.value
     }
 
     /// The indexes and the free space in a member's files.

@@ -20,6 +20,6 @@ package struct FileSizes: Sendable {
 }
 
 extension StoredCollection {
-    /// The unused part of a member's file, if files keep their sizes.
-    package func freeBytes(on member: Int) -> Int64 { max(0, files[member] - dataBytes) }
+    /// The weighted size of the unused part of a member's file, if files keep their sizes.
+    package func freeBytes(on member: Int) -> Int64 { weight.scaled(max(0, files[member] - dataBytes)) }
 }

@@ -18,15 +18,17 @@ package struct StoredCollection: Sendable {
     let hash: HashedKeyFunction
     /// Nil where all options are the defaults.
     package var options: CollectionOptions?
+    package var weight: SampleWeight
 
     /// An empty collection with `_id_` and the given indexes.
     package init(
         namespace: String, uuid: [UInt8], indexes: [IndexSpec] = [], options: CollectionOptions? = nil,
-        hash: @escaping HashedKeyFunction
+        weight: SampleWeight = SampleWeight(), hash: @escaping HashedKeyFunction
     ) throws(CommandError) {
         self.namespace = namespace
         self.uuid = uuid
         self.options = options
+        self.weight = weight
         self.hash = hash
         storedIndexes = [try StoredIndex(.id(options?.collation ?? .simple), hash: hash)]
         for spec in indexes where spec.name != IndexSpec.id.name {
@@ -43,20 +45,26 @@ package struct StoredCollection: Sendable {
 
     /// The bytes that the collection counts toward the sandbox's memory limit.
     package var modelBytes: Int64 {
-        var entries = 0
-        for place in 0..<storedIndexes.count { entries += storedIndexes[place].tree.count }
-        return realBytes + 64 * Int64(records.count) + 48 * Int64(entries) + 160 * Int64(bulk.runs.count)
+        realBytes + 64 * Int64(records.count) + 48 * Int64(indexEntries) + 160 * Int64(bulk.runs.count)
     }
 
-    /// The size of an index as the server would report it: keys and record IDs, including those of generated documents.
+    private var indexEntries: Int {
+        var entries = 0
+        // Iterating over the indexes themselves would copy each.
+        for place in 0..<storedIndexes.count { entries += storedIndexes[place].tree.count }
+        return entries
+    }
+
+    /// The weighted size of an index as the server would report it: keys and record IDs, including those of generated
+    /// documents.
     package func indexBytes(_ name: String) -> Int64 {
         guard let index = storedIndexes.first(where: { $0.spec.isNamed(name) }) else { return 0 }
-        return bytes(of: index)
+        return bytes(ofEntries: index.tree.count &+ bulkCount)
     }
 
-    private func bytes(of index: StoredIndex) -> Int64 { 24 * Int64(index.tree.count &+ bulkCount) }
+    private func bytes(ofEntries count: Int) -> Int64 { weight.scaled(24 * Int64(count)) }
 
-    package var totalIndexBytes: Int64 { storedIndexes.reduce(0) { $0 + bytes(of: $1) } }
+    package var totalIndexBytes: Int64 { bytes(ofEntries: indexEntries &+ bulkCount &* storedIndexes.count) }
 
     package func document(_ id: RecordID) -> BSONDocument? { records[id] }
 

@@ -47,6 +47,24 @@ package enum Figure {
         scaled(Double(value), by: 1_024, units: ["B", "kB", "MB", "GB", "TB", "PB"])
     }
 
+    /// Reads a size such as "500GB" or "1.5 TiB"; nil if it has no unit, or is not between a byte and an exabyte.
+    ///
+    /// - Parameter kilobyte: The bytes in a kB, which is also the factor between the larger units.
+    package static func bytes(parsing text: String, kilobyte: Double = 1_024) -> Int64? {
+        var units: [String: Double] = ["kib": 0x1p10, "mib": 0x1p20, "gib": 0x1p30, "tib": 0x1p40]
+        var bytes = 1.0
+        for name in ["b", "kb", "mb", "gb", "tb", "pb"] {
+            units[name] = bytes
+            bytes *= kilobyte
+        }
+        let digits = text.prefix { $0.isNumber || $0 == "." }
+        let name = text.dropFirst(digits.count).drop { $0 == " " }.lowercased()
+        guard let number = Double(digits), let unit = units[name] ?? units[name + "b"], !name.isEmpty,
+            (1...1e18).contains(number * unit)
+        else { return nil }
+        return Int64(number * unit)
+    }
+
     /// Cents are shown below $100, unless there are none: `$2`, `$0.50`, `$1,460`, `$17.5 k`.
     package static func dollars(_ amount: Double) -> String {
         switch abs(amount) {

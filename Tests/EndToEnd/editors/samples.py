@@ -51,7 +51,7 @@ SAMPLES = [
     ("lab", LAB.replace("{ shards: 2 }", "{ hosts: [a], fileOwners: true }")),
     ("lab", LAB.replace("{ shards: 2 }", "{ shards: 2, prometheus: true }")),
     ("lab", LAB.replace("{ shards: 2 }", "{ shards: 2, filesystemCache: false }")),
-    ("lab", LAB.replace("{ shards: 2 }", "{ shards: 2, indexBuildRate: 20 }")),
+    ("lab", LAB.replace("{ shards: 2 }", "{ shards: 2, indexBuildRate: 20, copySpeed: 80 }")),
     (
         "course",
         """

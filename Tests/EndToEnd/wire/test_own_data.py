@@ -63,6 +63,15 @@ def test_shell_and_sandbox_load_a_file(program, tmp_path):
         assert sandbox.client(username="ann", password="secret").test.my_orders.count_documents({}) == 4
 
 
+def test_a_sample_stands_for_its_collection_on_a_replica_set(program, tmp_path):
+    (tmp_path / "a.csv").write_text("n\n" + "1\n" * 2000)
+    load = ["shell", "--shards", "0", "--load", "a.csv", "--script", "-", "--size"]
+    output = program.output(*load, "900GB", input="[db.hello().setName, db.a.stats().size / 2 ** 30].join()")
+    assert "rs0,900" in output
+    assert output.count("in ranges of 1.8 GB instead of 128 MB") == 1
+    assert "Give the size of the whole collection" in program.run(*load, "1kB", input="").stderr
+
+
 @pytest.mark.slow
 def test_the_shell_explains_imports(program):
     pasted = '[{"_id": {"$oid": "65a000000000000000000001"}}]'

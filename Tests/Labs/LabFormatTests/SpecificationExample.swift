@@ -105,6 +105,7 @@ extension LibraryIndex {
 extension LabFiles {
     private static let exampleData: [String: String] = [
         "sent.csv": "parcel,sent\n1,01/02/2024\n", "weights.csv": "parcel,kg\n1,2.5\n2,n/a\n3,4\n",
+        "sample.csv": "parcel\n" + String(repeating: "1\n", count: 2_000),
         "compose.yaml": "services:\n  db: { image: mongo }\n  web: { image: nginx }\n",
         "secret.yaml": "services:\n  db: { image: mongo, env_file: app.env }\n", "app.env": "PAYMENT_KEY=1\n",
     ]

@@ -46,6 +46,17 @@ import Testing
         #expect(bench.run("rs.secondaryOk()").hasPrefix("DeprecationWarning"))
     }
 
+    @Test(arguments: [
+        "rs.add('no-such-host.invalid:1')", "rs.add('shard-01-d.shardlab.tset:27018')",
+        "const c = rs.conf(); c.members[2].host = 'shard-01-c.shardlab.tset:27018'; rs.reconfig(c)",
+    ])
+    func anUnknownHostIsUnreachable(change: String) {
+        var bench = Bench()
+        _ = bench.run("db = connect('shard-01/admin'); \(change); wait('1m')")
+        #expect(bench.run("rs.status().members.at(-1).stateStr") == "(not reachable/healthy)")
+        #expect(bench.run("rs.status().members.filter(m => m.health == 0).length") == "1")
+    }
+
     @Test func faultsAndEvents() {
         var bench = Bench()
         #expect(

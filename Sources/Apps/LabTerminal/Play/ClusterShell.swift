@@ -18,7 +18,8 @@ package enum ClusterShell {
 
     /// - Parameter sandbox: as in a lab's front matter, such as `{ shards: 2 }`.
     package static func session(
-        sandbox: String, seed: UInt64, loading file: DataFile? = nil, folder: HostFolder = HostFolder()
+        sandbox: String, isSharded: Bool = true, seed: UInt64, loading file: DataFile? = nil,
+        folder: HostFolder = HostFolder()
     ) throws(PlainError)
         -> Session
     {
@@ -29,6 +30,7 @@ package enum ClusterShell {
             throw PlainError(parsed.diagnostics.first?.sentences ?? "Cannot create this cluster.")
         }
         lab.hostFolder = folder
+        lab.isSharded = isSharded
         do throws(SessionError) {
             return try Session(
                 lab, identity: SessionIdentity(lab: lab.id, learner: SessionIdentity.unnamed, practiceSeed: seed))

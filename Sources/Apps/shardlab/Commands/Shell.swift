@@ -33,7 +33,9 @@ struct ShellCommand: ParsableCommand {
         completion: .file())
     var envFile: String?
 
-    @Option(help: ArgumentHelp("The number of shards.", valueName: "count"))
+    @Option(
+        help: ArgumentHelp(
+            "The number of shards. With --load, use 0 for a replica set without routers.", valueName: "count"))
     var shards = 2
 
     @Option(help: ArgumentHelp("The number of members in each shard's replica set.", valueName: "count"))
@@ -101,10 +103,12 @@ struct ShellCommand: ParsableCommand {
     func run() throws {
         if let uri { return try run(on: uri) }
         let file = try loading.file()
-        let sandbox = "{ shards: \(shards), replicas: \(replicas), tier: \(tier) }"
+        let isSharded = shards != 0 || file == nil
+        let sets = isSharded ? "shards: \(shards)" : "names: [rs0]"
+        let sandbox = "{ \(sets), replicas: \(replicas), tier: \(tier) }"
         let (session, startup) =
             try compose.map { try ClusterShell.session(compose: $0, variablesFile: envFile, seed: seed) }
-            ?? (ClusterShell.session(sandbox: sandbox, seed: seed, loading: file), [])
+            ?? (ClusterShell.session(sandbox: sandbox, isSharded: isSharded, seed: seed, loading: file), [])
         let player = SessionPlayer(library: try labs.searchPath(data), script: script, isJSON: json, isPlain: plain)
         let display = ClusterDisplay(base: player.display(RunCall()), loaded: file, startup: startup)
         try player.play(PersistedSession(session), display, resumeCommand: "shardlab shell").check()

@@ -7,6 +7,7 @@ import LabSandbox
 import LabTerminal
 import LabViews
 import SystemIO
+import Wording
 
 /// How a user's own data file is read.
 struct DataFileOptions: ParsableArguments {
@@ -15,7 +16,7 @@ struct DataFileOptions: ParsableArguments {
     var read: String?
 
     /// - Parameter path: `-` for standard input.
-    func file(at path: String) throws(PlainError) -> DataFile {
+    func file(at path: String, sizeBytes: Int64? = nil) throws(PlainError) -> DataFile {
         let name = path == "-" ? "stdin" : URL(filePath: path).lastPathComponent
         let data: Data?
         do {
@@ -26,7 +27,7 @@ struct DataFileOptions: ParsableArguments {
             throw PlainError("Cannot read \(path): \(reason).")
         }
         do {
-            let file = try DataFile(name: name, bytes: Array(data ?? Data()), options: read ?? "")
+            let file = try DataFile(name: name, bytes: Array(data ?? Data()), options: read ?? "", sizeBytes: sizeBytes)
             for warning in file.data.warnings { Console.warn(Self.text(of: warning, in: name)) }
             if file.data.warnings.contains(where: { !$0.remedy.isEmpty }) {
                 Console.printError("Give such options as in --read 'missing: [NA]'.")
@@ -49,14 +50,24 @@ struct LoadOptions: ParsableArguments {
         completion: .file())
     var load: String?
 
+    @Option(help: "The size of the collection that the file is a sample of, such as 900GB.")
+    var size: String?
+
     @OptionGroup var reading: DataFileOptions
+
+    private var sizeBytes: Int64? { size.flatMap { Figure.bytes(parsing: $0) } }
 
     func validate() throws {
         guard load != nil || reading.read == nil else { throw ValidationError("--read requires --load.") }
+        guard load != nil || size == nil else { throw ValidationError("--size requires --load.") }
+        guard size == nil || sizeBytes != nil else {
+            throw ValidationError("--size must be a size such as 500GB or 1.5TB.")
+        }
     }
 
     func file() throws(PlainError) -> DataFile? {
-        guard let file = try load.map(reading.file) else { return nil }
+        guard let load else { return nil }
+        let file = try reading.file(at: load, sizeBytes: sizeBytes)
         if let types = file.data.guessedTypes { Console.printError(DataFileOptions.text(of: types, in: file.name)) }
         return file
     }

@@ -31,6 +31,7 @@ extension LabDigest {
                 options.header?.description,
             ]
             digest.add("options", choices.map { $0 ?? "" } + options.missing)
+            if let size = entry.sizeBytes { digest.add("size", size.description) }
             if options.typing != .columns { digest.add("typing", options.typing.rawValue) }
             for (name, type) in options.types.sorted(by: { $0.key < $1.key }) {
                 digest.add("type", name, type.rawValue)

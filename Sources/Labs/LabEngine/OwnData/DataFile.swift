@@ -1,7 +1,10 @@
+import BSON
 package import DataFiles
 import Foundation
 package import LabFormat
 package import LabSandbox
+import ShardCluster
+package import ShardStorage
 import SystemIO
 import Wording
 
@@ -14,6 +17,8 @@ package struct DataFile: Sendable {
     /// The line of front matter that loads it, for a lab that has `attached`.
     package let frontMatter: String
     package let attached: AttachedFile
+    /// The size of the collection that the file is a sample of.
+    package let sizeBytes: Int64?
 
     package static let database: String = "test"
     package static let exportCommand: String =
@@ -22,7 +27,7 @@ package struct DataFile: Sendable {
         "The file is larger than the limit of \(AttachedFile.maxBytes >> 20) MiB")
 
     /// - Parameter options: Further keys of an entry of `data`, such as `dates: day-first`.
-    package init(name: String, bytes: [UInt8], options: String = "") throws(DataProblem) {
+    package init(name: String, bytes: [UInt8], options: String = "", sizeBytes: Int64? = nil) throws(DataProblem) {
         guard bytes.count <= AttachedFile.maxBytes else { throw Self.tooLarge }
         self.name = name
         let suffix = name.lowercased().split(separator: ".").last { $0 != "gz" } ?? ""
@@ -30,7 +35,10 @@ package struct DataFile: Sendable {
         attached = AttachedFile(path: content.exportFormat == .csv ? "data.csv" : "data.json", content: content)
         let words = name.prefix { $0 != "." }.prefix(60).split { !$0.isASCII || !$0.isLetter && !$0.isNumber }
         collection = (words.first?.first?.isLetter == true ? words : ["data"] + words).joined(separator: "_")
-        let keys = ["file: \(attached.path)", "into: \(Self.database).\(collection)", options.filter { !$0.isNewline }]
+        let size = sizeBytes.map { "size: \($0)B" } ?? ""
+        let keys = [
+            "file: \(attached.path)", "into: \(Self.database).\(collection)", size, options.filter { !$0.isNewline },
+        ]
         frontMatter = "data: [{ \(keys.filter { !$0.isEmpty }.joined(separator: ", ")) }]"
         let parsed = parseLab(
             text: Lab.freeSource(title: "Data", frontMatter: frontMatter, step: "Data"), path: "", attached: [attached])
@@ -40,6 +48,8 @@ package struct DataFile: Sendable {
                 "Write them like `dates: day-first, missing: [NA]`")
         }
         data = try content.dataSet(entry.options).get()
+        self.sizeBytes = entry.sizeBytes
+        if let size = entry.sizeBytes { try data.check(standingFor: size) }
     }
 
     private static func decompressed(_ bytes: [UInt8]) throws(DataProblem) -> [UInt8] {
@@ -60,9 +70,28 @@ package struct DataFile: Sendable {
 
     package var namespace: String { "\(Self.database).\(collection)" }
 
-    package var loadedMessage: String { "Loaded \(counted(data.documents.count, "document")) into \(namespace)." }
+    package var weight: SampleWeight {
+        guard let sizeBytes else { return SampleWeight() }
+        return SampleWeight(documentSizes: data.documents.map(\.bytes.count), standingFor: sizeBytes)
+    }
 
-    package func load(into sandbox: inout Sandbox) throws(DataProblem) { try sandbox.load(data, into: namespace) }
+    package var loadedMessage: String {
+        var message = "Loaded \(counted(data.documents.count, "document")) into \(namespace)."
+        let weight = weight
+        guard let sizeBytes, weight.isSample else { return message }
+        message +=
+            " They stand for \(Figure.bytes(sizeBytes)) in statistics, chunks, disks and durations. Queries and counts "
+            + "see only the sample, and inserts are refused."
+        guard weight.minRangeBytes > ClusterSettings.defaultRangeSizeBytes else { return message }
+        return message
+            + " With this sample, data moves in ranges of \(Figure.bytes(weight.minRangeBytes)) instead of "
+            + "\(Figure.bytes(ClusterSettings.defaultRangeSizeBytes)), so only values above "
+            + "\(Figure.bytes(2 * weight.minRangeBytes)) become jumbo chunks. A larger sample gives finer ranges."
+    }
+
+    package func load(into sandbox: inout Sandbox) throws(DataProblem) {
+        try sandbox.load(data, into: namespace, sizeBytes: sizeBytes)
+    }
 }
 
 extension DataProblem {

@@ -11,7 +11,10 @@ extension Sandbox {
     private static let maxBatchBytes = 4 << 20
 
     /// Inserts the documents in batches, as mongoimport does, so they take virtual time and appear in the oplog.
-    mutating func load(_ data: DataSet, into name: String) throws(DataProblem) {
+    ///
+    /// - Parameter sizeBytes: The size of the collection that the documents are a sample of.
+    mutating func load(_ data: DataSet, into name: String, sizeBytes: Int64?) throws(DataProblem) {
+        if let sizeBytes { try data.check(standingFor: sizeBytes) }
         let namespace: Namespace
         do {
             namespace = try Namespace(parsing: name)
@@ -36,6 +39,8 @@ extension Sandbox {
             }
             start += batch.count
         }
+        guard let sizeBytes else { return }
+        do { try weigh(namespace, as: sizeBytes) } catch { throw DataProblem(error.message, "Correct `size`") }
     }
 
     private static func batch(of documents: [BSONDocument], from start: Int) -> [BSONDocument] {

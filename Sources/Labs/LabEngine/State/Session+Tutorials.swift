@@ -9,7 +9,7 @@ import ShardStorage
 extension Session {
     package mutating func load(_ entry: DataEntry) throws(DataProblem) {
         guard let content = entry.file.content else { throw entry.file.readProblem }
-        try state.sandbox.load(content.dataSet(entry.options).get(), into: entry.into)
+        try state.sandbox.load(content.dataSet(entry.options).get(), into: entry.into, sizeBytes: entry.sizeBytes)
     }
 
     /// Whether a process that was started on a host has joined a replica set.

@@ -8,6 +8,8 @@ package struct DataEntry: Sendable, Hashable {
     /// `database.collection`; variables are not replaced yet.
     package internal(set) var into: String
     package internal(set) var options: DataOptions
+    /// The size of the collection that the documents are a sample of.
+    package let sizeBytes: Int64?
 }
 
 /// The `file=` of a `shell setup` or `shell given` block.

@@ -37,6 +37,8 @@ package struct Lab: Sendable, Hashable {
     package internal(set) var sandbox: [SandboxParameter] = []
     /// What the sandbox's `compose` and `files` provide.
     package var hostFolder: HostFolder = HostFolder()
+    /// False for a replica set without routers, which only `shardlab shell` asks for.
+    package var isSharded: Bool = true
     package internal(set) var hostFiles: [AttachedFile] = []
     /// The shell's initial database; `test` by default.
     package internal(set) var database: String = "test"

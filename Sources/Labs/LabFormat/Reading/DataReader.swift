@@ -1,4 +1,5 @@
 import DataFiles
+import Wording
 
 /// Reads the `data` of the front matter or of a step. The files themselves are read by `FileAttacher`.
 enum DataReader {
@@ -14,10 +15,17 @@ enum DataReader {
         let (file, into) = (fields.text("file"), fields.text("into").flatMap { collection($0, fields.findings) })
         guard let file, let format = format(of: file, fields.findings) else { return nil }
         let options = options(fields, format: format)
+        let size = fields.text("size").flatMap { bytes(in: $0, fields.findings) }
         guard let into else { return nil }
         return DataEntry(
             file: AttachedFile(named: file.text), position: fields.findings.position(of: file.offset), into: into,
-            options: options)
+            options: options, sizeBytes: size)
+    }
+
+    private static func bytes(in size: Excerpt, _ findings: Findings) -> Int64? {
+        if let bytes = Figure.bytes(parsing: size.text) { return bytes }
+        findings.report(.value, at: size.offset, "`\(size.text)` is not a valid size", "Write it like 500GB or 1.5TB")
+        return nil
     }
 
     private static func format(of file: Excerpt, _ findings: Findings) -> DataOptions.Format? {

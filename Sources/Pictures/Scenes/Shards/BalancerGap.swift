@@ -17,7 +17,7 @@ struct BalancerGap: Equatable {
             let fullest = data.shards.max(by: { $0.bytes < $1.bytes }), fullest.bytes > 0
         else { return nil }
         bytes = fullest.bytes - emptiest.bytes
-        limitBytes = BalancerPolicy.imbalanceRanges * cluster.catalog.rangeSizeBytes(entry)
+        limitBytes = BalancerPolicy.imbalanceRanges * cluster.rangeSizeBytes(of: entry)
         maxDocuments = Double(fullest.documents)
         let start = Double(emptiest.documents)
         documents = start...start + Double(limitBytes) * Double(fullest.documents) / Double(fullest.bytes)

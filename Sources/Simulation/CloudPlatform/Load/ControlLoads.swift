@@ -13,6 +13,7 @@ extension Platform {
         load.name = try options.string("name")
         try checkNames([load.name].compactMap(\.self) + queries.map(\.name))
         guard hasCluster else { throw .noCluster }
+        if queries.isEmpty, specification.inserts > 0 { try cluster.requireInsertable(specification.namespace) }
         var reply: BSONDocument = ["ok": 1, "id": .int32(Int32(load.id))]
         if !queries.isEmpty {
             load.queries = queries

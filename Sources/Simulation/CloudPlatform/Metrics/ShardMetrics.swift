@@ -74,7 +74,7 @@ extension Platform {
     mutating func sampleShards(_ cluster: Cluster) {
         let readings = cluster.shardReadings
         for reading in readings {
-            hardware[reading.name].expand(used: reading.diskUsedGB, model: rules.tierModel)
+            hardware.observe(reading, model: rules.tierModel)
             sample(reading)
         }
         LoadRegistry.meter.sample(loads, at: now, into: &metrics)

@@ -39,6 +39,8 @@ package struct Hardware: Sendable {
     private var standard: Volume
     private var shards: [String] = []
     private var volumes: [Volume] = []
+    /// By shard name. It does not affect the simulation, so it is not hashed.
+    private(set) var peakUsedGB: [String: Double] = [:]
 
     package init(standard: Volume) {
         self.standard = standard
@@ -55,6 +57,11 @@ package struct Hardware: Sendable {
             }
             yield &volumes[index]
         }
+    }
+
+    mutating func observe(_ reading: ShardReading, model: TierModel) {
+        self[reading.name].expand(used: reading.diskUsedGB, model: model)
+        peakUsedGB[reading.name] = max(peakUsedGB[reading.name] ?? 0, reading.diskUsedGB)
     }
 
     mutating func setTier(_ tier: Tier) { changeVolumes { $0.tier = tier } }

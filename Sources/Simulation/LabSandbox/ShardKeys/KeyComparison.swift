@@ -34,24 +34,12 @@ package struct KeyComparison: Sendable {
             shards = count
         }
 
-        /// Sets the size of the whole collection from a text such as "500GB" or "1.5 TiB".
-        ///
-        /// - Parameter kilobyte: The bytes in a kB, which is also the factor between the larger units.
+        /// Sets the size of the whole collection from a text such as "500GB"; see `Figure.bytes(parsing:kilobyte:)`.
         package mutating func setSize(_ text: String, kilobyte: Double = 1_024) throws(CommandError) {
-            var units: [String: Double] = ["kib": 0x1p10, "mib": 0x1p20, "gib": 0x1p30, "tib": 0x1p40]
-            var bytes = 1.0
-            for name in ["b", "kb", "mb", "gb", "tb", "pb"] {
-                units[name] = bytes
-                bytes *= kilobyte
-            }
-            let digits = text.prefix { $0.isNumber || $0 == "." }
-            let name = text.dropFirst(digits.count).drop { $0 == " " }.lowercased()
-            guard let number = Double(digits), let unit = units[name] ?? units[name + "b"], !name.isEmpty,
-                (1...1e18).contains(number * unit)
-            else {
+            guard let bytes = Figure.bytes(parsing: text, kilobyte: kilobyte) else {
                 throw .badValue("\(BSONValue.string(text).excerpt) is not a valid size. Write it like 500GB or 1.5TB.")
             }
-            sizeBytes = Int64(number * unit)
+            sizeBytes = bytes
         }
     }
 

@@ -125,6 +125,7 @@ package struct ErrorCode: Sendable {
     package static let currentConfigNotCommittedYet = ErrorCode(308, "CurrentConfigNotCommittedYet")
     package static let movePrimaryInProgress = ErrorCode(319, "MovePrimaryInProgress")
     package static let mechanismUnavailable = ErrorCode(334, "MechanismUnavailable")
+    package static let reshardCollectionInProgress = ErrorCode(338, "ReshardCollectionInProgress")
     package static let noSuchReshardCollection = ErrorCode(339, "NoSuchReshardCollection")
     package static let reshardCollectionCommitted = ErrorCode(340, "ReshardCollectionCommitted")
     package static let reshardCollectionAborted = ErrorCode(341, "ReshardCollectionAborted")

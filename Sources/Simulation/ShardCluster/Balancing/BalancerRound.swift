@@ -91,7 +91,7 @@ extension Cluster {
         }
         return BalancerPolicy(
             shards: statistics, chunks: entry.chunks, zones: catalog.zones(of: entry.namespace),
-            rangeSizeBytes: catalog.rangeSizeBytes(entry))
+            rangeSizeBytes: rangeSizeBytes(of: entry))
     }
 
     /// Splits chunks that contain a zone boundary: the only splits that the balancer makes.

@@ -34,8 +34,14 @@ enum MigrationTimes {
     /// A migration fails once its two shards have been partitioned for this long.
     static let partitionTimeout: Micros = .seconds(20)
 
+    /// The duration of a migration without documents.
+    static let overhead: Micros = register + cloneOverhead + catchUp + criticalSection + commit + release
+
     /// The duration of cloning. Fetching and inserting overlap, so the slower of the two determines it.
-    static func clone(documents: Int, bytes: Int64) -> Micros {
+    ///
+    /// - Parameter bytesPerSecond: Replaces the rates of both.
+    static func clone(documents: Int, bytes: Int64, bytesPerSecond: Int64? = nil) -> Micros {
+        if let bytesPerSecond { return cloneOverhead + micros(bytes, perSecond: max(1, bytesPerSecond)) }
         let fetching = micros(bytes, perSecond: cloneBytesPerSecond)
         let inserting = micros(Int64(documents), perSecond: cloneDocumentsPerSecond)
         return cloneOverhead + max(fetching, inserting)

@@ -59,7 +59,8 @@ extension Cluster {
     func smallChunks(of entry: CollectionEntry) -> [(chunk: Chunk, to: ShardID)] {
         let chunks = Array(entry.chunks.chunks)
         let zones = catalog.zones(of: entry.namespace)
-        let small = catalog.rangeSizeBytes(entry) / Self.smallChunkDivisor
+        let weight = weight(of: entry.namespace)
+        let small = rangeSizeBytes(of: entry) / Self.smallChunkDivisor
         var found: [(chunk: Chunk, to: ShardID)] = []
         for (index, chunk) in chunks.enumerated() where !chunk.jumbo {
             let zone = zones.zone(containing: chunk.range)
@@ -68,7 +69,9 @@ extension Cluster {
                 $0.shard != chunk.shard && zones.zone(containing: $0.range) == zone && !self[$0.shard].isDraining
                     && !$0.jumbo
             }
-            guard let other, share(of: chunk.range, in: entry, on: chunk.shard).bytes < small else { continue }
+            guard let other, weight.scaled(share(of: chunk.range, in: entry, on: chunk.shard).bytes) < small else {
+                continue
+            }
             found.append((chunk, other.shard))
         }
         return found

@@ -44,14 +44,14 @@ extension Cluster {
         _ share: DocumentTotals, _ range: ShardKeyRange, of entry: CollectionEntry, on shard: ShardID
     ) -> CommandError? {
         guard let stored = self[shard].collections[entry.namespace], stored.count > 0 else { return nil }
-        let limit = catalog.rangeSizeBytes(entry)
+        let limit = rangeSizeBytes(of: entry)
         let most = 2 * SplitSearch.documents(filling: limit, of: stored)
         guard share.count > most else { return nil }
         return CommandError(
             .chunkTooBig,
-            "Cannot move chunk: the maximum number of documents for a chunk is \(most), the maximum chunk size "
+            "Cannot move chunk: the maximum number of documents for a chunk is \(stored.weight.scaled(most)), the maximum chunk size "
                 + "is \(limit), average document size is \(stored.dataBytes / Int64(stored.count)). Found "
-                + "\(share.count) documents in chunk  ns: \(entry.namespace) \(range.min.document.serverText) -> "
+                + "\(stored.weight.scaled(share.count)) documents in chunk  ns: \(entry.namespace) \(range.min.document.serverText) -> "
                 + range.max.document.serverText)
     }
 }

@@ -116,7 +116,9 @@ extension Cluster {
         case .registering, .waitingForRangeDeletion, .releasing: return nil
         case .catchingUp, .criticalSection, .committing, .undecided: return migration.range
         case .cloning(let documents, let bytes):
-            let span = MigrationTimes.clone(documents: documents, bytes: bytes) - MigrationTimes.cloneOverhead
+            let span =
+                cloneTime(ofRange: DocumentTotals(count: documents, bytes: bytes), in: entry)
+                - MigrationTimes.cloneOverhead
             let done = now - migration.phaseBegan - MigrationTimes.cloneOverhead
             guard done > 0, span > 0 else { return nil }
             if done >= span { return migration.range }

@@ -44,7 +44,7 @@ extension Cluster {
                 "_id": .binary(.uuid(generator.next(), generator.next())), "nss": .string(orphan.namespace.text),
                 "collectionUuid": entry.map { BSONValue.binary($0.uuid) } ?? .null,
                 "range": ["min": .document(orphan.range.min.document), "max": .document(orphan.range.max.document)],
-                "numOrphanDocs": .int64(Int64(orphan.documents)),
+                "numOrphanDocs": .int64(weight(of: orphan.namespace).scaled(Int64(orphan.documents))),
                 "keyPattern": .document(entry?.pattern.document ?? [:]),
             ]
         }

@@ -1,6 +1,7 @@
+import ShardStorage
 import SimKernel
 
-/// Everything that the decisions of a balancer round depend on. Comparing unchanged inputs takes O(shards).
+/// Everything that the decisions of a balancer round depend on. Collecting it reads one number per collection and shard.
 struct RoundInputs: Sendable {
     private let catalog: Catalog
     private let available: [ShardID]
@@ -12,7 +13,8 @@ struct RoundInputs: Sendable {
         self.available = available
         resharded = cluster.resharding?.namespace
         for id in cluster.activeShards {
-            shards.combine(cluster.shards[id.slot].history.writes.value)
+            // The oplog would not do, because an idle shard writes no-ops to it.
+            shards.combine(cluster.shards[id.slot].history.collections.sizesHash)
             shards.combine(
                 Int64(2 * cluster.shards[id.slot].orphans.count + (cluster.shards[id.slot].isDraining ? 1 : 0)))
             for zone in cluster.shards[id.slot].zones { shards.combine(bytes: zone.utf8) }

@@ -88,7 +88,7 @@ extension Cluster {
         }
         enter(
             .cloning(documents: share.count, bytes: share.bytes), migration,
-            for: MigrationTimes.clone(documents: share.count, bytes: share.bytes))
+            for: cloneTime(ofRange: share, in: entry))
     }
 
     /// The recipient checks again whether its orphans in the range are deleted, until the timeout.
@@ -135,16 +135,17 @@ extension Cluster {
                 migration.range, of: migration.namespace, on: migration.from, share,
                 after: skipsCleanupDelay(migration) ? MigrationTimes.rangeDeletion : nil)
         }
+        let cloned = weight(of: migration.namespace).scaled(share)
         var details = movementDetails(migration.range, from: migration.from, to: migration.to)
         details.append(
             "counts",
             [
-                "cloned": .int64(Int64(share.count)), "clonedBytes": .int64(share.bytes), "catchup": .int64(0),
+                "cloned": .int64(Int64(cloned.count)), "clonedBytes": .int64(cloned.bytes), "catchup": .int64(0),
                 "steady": .int64(0),
             ])
         log("moveChunk.to", on: migration.to, migration.namespace.text, details: stepDetails(migration, of: 8))
         logConfigChange("moveChunk.commit", migration.namespace.text, details: details)
-        enter(.releasing(documents: share.count, bytes: share.bytes), migration, for: MigrationTimes.release)
+        enter(.releasing(documents: cloned.count, bytes: cloned.bytes), migration, for: MigrationTimes.release)
         retryAfterCriticalSection()
     }
 

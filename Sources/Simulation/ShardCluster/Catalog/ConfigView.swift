@@ -5,7 +5,8 @@ import SimKernel
 
 /// The collections of the config database, whose documents are created from the catalog when they are read.
 package enum ConfigView: String, Sendable, CaseIterable {
-    case actionlog, changelog, chunks, collections, databases, mongos, settings, shards, tags, version
+    case actionlog, changelog, chunks, collections, databases, mongos, reshardingOperations, settings, shards, tags,
+        version
 
     package static let names = allCases.map(\.rawValue)
 
@@ -21,7 +22,8 @@ package enum ConfigView: String, Sendable, CaseIterable {
             ]
         case .shards: [.id, IndexSpec(key: ["host": 1], unique: true)]
         case .tags: [.id, IndexSpec(key: ["ns": 1, "min": 1], unique: true), IndexSpec(key: ["ns": 1, "tag": 1])]
-        case .actionlog, .changelog, .collections, .databases, .mongos, .settings, .version: [.id]
+        case .actionlog, .changelog, .collections, .databases, .mongos, .reshardingOperations, .settings, .version:
+            [.id]
         }
     }
 
@@ -31,6 +33,7 @@ package enum ConfigView: String, Sendable, CaseIterable {
         case .chunks: "clearJumboFlag, split, mergeChunks or moveChunk"
         case .collections: "shardCollection, refineCollectionShardKey or configureCollectionBalancing"
         case .databases: "enableSharding or movePrimary"
+        case .reshardingOperations: "abortReshardCollection or commitReshardCollection"
         case .shards: "addShard, removeShard, addShardToZone or removeShardFromZone"
         case .tags: "updateZoneKeyRange"
         case .actionlog, .changelog, .mongos, .settings, .version: ""
@@ -49,6 +52,7 @@ extension Cluster {
         case .collections: return catalog.collections.map { collectionDocument(of: $0.1) }
         case .databases: return catalog.databases.map(databaseDocument(of:))
         case .mongos: return routers.map(routerDocument(of:))
+        case .reshardingOperations: return resharding.map { [coordinatorDocument(of: $0)] } ?? []
         case .settings: return catalog.settings.documents
         case .shards: return shardDocuments
         case .tags: return catalog.zones.map(zoneDocument(of:))

@@ -128,8 +128,8 @@ extension Cluster {
         for id in activeShards {
             guard let stored = self[id].collections[name], let own = statistics(of: name, on: id, request, scale: scale)
             else { continue }
-            documents += Int64(stored.count)
-            bytes += stored.dataBytes
+            documents += Int64(stored.weightedCount)
+            bytes += stored.weightedBytes
             free += stored.freeBytes(on: self[id].acting)
             orphans += own["numOrphanDocs"]?.int64 ?? 0
             indexBytes += stored.totalIndexBytes
@@ -188,13 +188,13 @@ extension Cluster {
     /// Nil if the shard does not store the collection.
     func statistics(of name: Namespace, on shard: ShardID, _ request: CommandRequest, scale: Int64) -> BSONDocument? {
         guard let stored = self[shard].collections[name] else { return nil }
-        let orphans = Int64(stored.count - ownedDocuments(of: name, on: shard))
+        let orphans = stored.weight.scaled(Int64(stored.count - ownedDocuments(of: name, on: shard)))
         let free = stored.freeBytes(on: reportingMember(of: shard, at: request.node))
-        let storage = stored.dataBytes + free
+        let storage = stored.weightedBytes + free
         let sizes = stored.indexes.map { ($0.name, BSONValue.integer(stored.indexBytes($0.name) / scale)) }
         let figures: BSONDocument = [
-            "ns": .string(name.text), "size": .integer(stored.dataBytes / scale),
-            "count": .integer(Int64(stored.count)),
+            "ns": .string(name.text), "size": .integer(stored.weightedBytes / scale),
+            "count": .integer(Int64(stored.weightedCount)),
             "avgObjSize": .integer(stored.count == 0 ? 0 : stored.dataBytes / Int64(stored.count)),
             "numOrphanDocs": .integer(orphans), "storageSize": .integer(storage / scale),
             "freeStorageSize": .integer(free / scale),

@@ -31,6 +31,6 @@ package enum CommandCosts {
     package static let indexEntriesPerSecond: Int64 = 500_000
 
     package static func indexBuild(documents: Int) -> Micros {
-        metadata + Micros(documents) * 1_000_000 / indexEntriesPerSecond
+        metadata + Micros(documents) * 1_000 / (indexEntriesPerSecond / 1_000)
     }
 }

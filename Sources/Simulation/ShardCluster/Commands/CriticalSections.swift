@@ -46,6 +46,7 @@ extension Cluster {
             return writes(in: request).contains { isBlocked($0, isWrite: isWrite) }
         }
         if processes.hasLocks, awaitsFsyncUnlock(request) { return true }
+        if awaitsResharding(request) { return true }
         guard let target = request.definition?.target, let name = try? request.namespace(),
             case .router = request.node
         else { return false }
@@ -58,6 +59,14 @@ extension Cluster {
         }
         guard !blocked.isEmpty, let table = catalog.collections[name]?.table else { return false }
         return shards(of: target, request, in: table).contains(where: blocked.contains)
+    }
+
+    /// Whether a command needs the DDL lock that a resharding holds until it ends.
+    private func awaitsResharding(_ request: CommandRequest) -> Bool {
+        guard let resharding, request.isOnRouter, ["collMod", "dropIndexes"].contains(request.definition?.name) else {
+            return false
+        }
+        return (try? request.namespace()) == resharding.namespace
     }
 
     /// Whether a command would write to a process that fsync has locked.

@@ -164,9 +164,6 @@ extension Cluster {
                 ]
             )
         }
-        let resharding = reshardingOperations.compactMap(\.document).map { operation in
-            (operation["shard"]?.string.flatMap { shardID(named: $0) }, operation)
-        }
-        return moves + transactionOperations + resharding + indexBuildOperations
+        return moves + transactionOperations + reshardingOperations + indexBuildOperations
     }
 }

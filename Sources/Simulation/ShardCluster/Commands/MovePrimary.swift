@@ -38,7 +38,7 @@ extension Cluster {
         let operation = operations.open(.movingPrimary(database: database, to: target))
         movingPrimaries.append(MovingPrimary(database: database, operation: operation))
         logConfigChange("movePrimary.start", database, details: primaryDetails(from: entry.primary, to: target))
-        let span = MigrationTimes.clone(documents: share.count, bytes: share.bytes)
+        let span = cloneTime(of: share)
         events.schedule(.movePrimaryCopied(operation), at: now + span)
         return .waiting(operation)
     }
@@ -109,8 +109,8 @@ extension Cluster {
         var bytes: Int64 = 0
         for (name, stored) in self[shard].collections
         where name.database == database && catalog.collections[name] == nil {
-            documents += stored.count
-            bytes += stored.dataBytes
+            documents += stored.weightedCount
+            bytes += stored.weightedBytes
         }
         return DocumentTotals(count: documents, bytes: bytes)
     }

@@ -32,7 +32,9 @@ extension Cluster {
         let points = try reshardingPoints(data, arguments, zones: zones, distribution)
         let chunks = chunks(at: points, of: pattern, zones: zones, distribution)
         try requireNoArrays(in: data, for: chunks)
-        return .waiting(begin(.reshardCollection, entry.namespace, pattern, chunks, zones: zones, request))
+        let shares = data.fractions(of: chunks)
+        return .waiting(
+            begin(.reshardCollection, entry.namespace, pattern, chunks, shares: shares, zones: zones, request))
     }
 
     /// moveCollection: moves an unsharded collection to another shard.
@@ -87,20 +89,29 @@ extension Cluster {
         guard resharding.phase != .committing else {
             throw CommandError(.reshardCollectionCommitted, "Can't abort resharding of \(name): its commit is decided")
         }
-        abort(resharding, CommandError(.reshardCollectionAborted, "aborted"))
+        apply(.abort(resharding.number))
         return .reply(success(), latency: CommandCosts.metadata)
     }
 
-    /// commitReshardCollection: enters the critical section without waiting for the recipients to catch up.
+    /// commitReshardCollection: replies at once. The resharding then does not wait for the recipients to catch up.
     mutating func commitResharding(_ request: CommandRequest) throws(CommandError) -> CommandOutcome {
         let name = try CommandArguments(request, fields: []).namespace()
-        guard resharding?.namespace == name else {
+        guard let resharding, resharding.namespace == name else {
             throw CommandError(.noSuchReshardCollection, "Could not find in-progress resharding operation to commit")
         }
-        let operation = operations.open(.resharding)
-        resharding?.isCommitForced = true
-        resharding?.waiting.append(operation)
-        return .waiting(operation)
+        apply(.commit(resharding.number))
+        return .reply(success(), latency: CommandCosts.metadata)
+    }
+
+    /// Does nothing if that resharding has ended, or is committing.
+    package mutating func apply(_ request: Resharding.Request) {
+        guard let resharding, resharding.phase != .committing else { return }
+        lastReshardingRequest = request
+        switch request {
+        case .abort(resharding.number): abort(resharding, CommandError(.reshardCollectionAborted, "aborted"))
+        case .commit(resharding.number): self.resharding?.isCommitForced = true
+        default: break
+        }
     }
 
     private func trackedCollection(_ name: Namespace) throws(CommandError) -> CollectionEntry {
@@ -113,7 +124,7 @@ extension Cluster {
 
     private mutating func begin(
         _ provenance: Resharding.Provenance, _ name: Namespace, _ pattern: ShardKeyPattern, _ chunks: ChunkMap,
-        zones: [ZoneRange], _ request: CommandRequest
+        shares: [Double] = [1], zones: [ZoneRange], _ request: CommandRequest
     ) -> OperationID {
         let operation = operations.open(.resharding)
         let number = nextResharding
@@ -121,7 +132,8 @@ extension Cluster {
         begin(
             Resharding(
                 number: number, namespace: name, provenance: provenance,
-                generation: catalog.collections[name]?.generation, pattern: pattern, chunks: chunks, zones: zones,
+                generation: catalog.collections[name]?.generation, pattern: pattern, chunks: chunks, shares: shares,
+                zones: zones,
                 uuid: newUUID(), command: request.document, operation: operation, startedAt: now, phaseBegan: now))
         return operation
     }

@@ -25,6 +25,7 @@ extension Cluster {
     mutating func processUp(_ member: Int, in set: SetRef) {
         // The process may have been stopped again meanwhile.
         if servers.isInUse, process(of: member, in: set)?.isListening != true { return }
+        guard servers.isInUse || HostNames.resolves(self[set, member].host) else { return }
         guard self[set, member].isDown, !isOutsideConfiguration(member, in: set) else { return }
         self[set].start(member, at: now)
         addToTimeline(.memberUp, set, member)

@@ -27,6 +27,8 @@ package struct QueryProfile: Sendable {
         package var documents = 0.0
         package var sorted = 0.0
         package var returned = 0.0
+        /// The share of the executions that use each index.
+        package private(set) var indexShares: [(index: String, share: Double)] = []
         var executions: [SampledExecution] = []
 
         /// The processor time of one execution. The costs are fitted to MongoDB 8.0;
@@ -45,9 +47,18 @@ package struct QueryProfile: Sendable {
             sorted += (run.sorted - sorted) / count
             returned += (run.returned - returned) / count
         }
+
+        mutating func countIndexShares() {
+            for index in plans.flatMap(\.indexes) where !indexShares.contains(where: { $0.index == index }) {
+                let weight = zip(plans, weights).reduce(0.0) { $1.0.indexes.contains(index) ? $0 + $1.1 : $0 }
+                indexShares.append((index, weight / weights.reduce(0, +)))
+            }
+        }
     }
 
     package var routes: [Route] = []
+    /// The filters of the routes, each with the values that were filled in.
+    var samples: [(filter: BSONDocument, values: [BSONValue])] = []
     /// A larger sample than that of the routes, while the query analyzer is on.
     package var analyzedFilters: [BSONDocument] = []
     /// By shard slot.
@@ -94,27 +105,44 @@ package struct ProfileBasis: Sendable {
     private let isAnalyzed: Bool
     private var layouts: [Layout] = []
     private var sizes: [(documents: Int, writes: Int)] = []
+    /// Whether one migration moves so little of the collection that it hardly changes a profile.
+    package private(set) var hasSmallRanges: Bool = false
+
+    private static let manyRanges: Int64 = 200
 
     package init(of name: Namespace, in cluster: Cluster) {
         table = cluster.routingTable(of: name)
         isView = cluster.catalog.views.contains(name)
         isAnalyzed = cluster.querySamplers[name]?.samplesPerSecond != nil
+        var bytes: Int64 = 0
         for shard in cluster.shards(holding: name) {
             let stored = cluster.shards[shard.slot].collections[name]
             layouts.append(Layout(shard: shard, uuid: stored?.uuid, indexes: stored?.storedIndexes.map(\.definition)))
             sizes.append((stored?.count ?? 0, stored?.records.writes ?? 0))
+            bytes += stored?.weightedBytes ?? 0
         }
+        let ranges = cluster.catalog.collections.read(name) {
+            max(Int64($0.chunks.chunks.count), bytes / cluster.catalog.rangeSizeBytes($0))
+        }
+        hasSmallRanges = ranges ?? 0 > Self.manyRanges
     }
 
-    /// The share of the documents that have been written since then; 1 if indexes or routing have changed.
+    /// The share of the documents that have been written or moved since then; 1 if the indexes, the shard key or the
+    /// shards have changed, or if a large range has moved.
     package func change(since earlier: ProfileBasis) -> Double {
-        guard table === earlier.table, isView == earlier.isView, layouts == earlier.layouts else { return 1 }
+        let isRerouted = table !== earlier.table
+        let isSameKey = table?.generation == earlier.table?.generation && table?.pattern == earlier.table?.pattern
+        guard !isRerouted || hasSmallRanges && isSameKey, isView == earlier.isView, layouts == earlier.layouts else {
+            return 1
+        }
         if isAnalyzed, !earlier.isAnalyzed { return 1 }
         var (changed, total) = (0, 0)
         for (new, old) in zip(sizes, earlier.sizes) {
             changed += max(abs(new.documents - old.documents), abs(new.writes - old.writes))
             total += old.documents
         }
+        // A moved document is written on two shards.
+        if isRerouted { changed = changed / 2 + 1 }
         return Double(changed) / Double(max(total, 1))
     }
 }

@@ -18,8 +18,9 @@ package struct QueryProfiler {
 
     private typealias Sample = (filter: BSONDocument, values: [BSONValue])
     private typealias Execution = (sample: Sample, shards: [ShardID])
-    /// The work on each shard that was asked, and the documents that the client received.
-    private typealias Run = (work: [QueryProfile.Work], returned: Int, scansAll: Bool)
+    /// The weighted work on each shard that was asked, the documents that the client received, and the stored keys and
+    /// documents that it took to find that out.
+    private typealias Run = (work: [QueryProfile.Work], returned: Int, examined: Int, scansAll: Bool)
 
     private let cluster: Cluster
     private let name: Namespace
@@ -31,7 +32,9 @@ package struct QueryProfiler {
     package init(of name: Namespace, in cluster: Cluster) throws(CommandError) {
         try cluster.requireNoView(name)
         let parts = cluster.donors(of: name, keepingOrphans: true).map {
-            ReadSource.Part(shard: $0.shard, stored: $0.stored, hidden: cluster.hiddenRanges(of: name, on: $0.shard))
+            ReadSource.Part(
+                shard: $0.shard, stored: $0.stored,
+                hidden: cluster.hiddenRanges(of: name, on: $0.shard).map(Self.joined))
         }
         guard parts.reduce(0, { $0 + cluster.ownedDocuments(of: name, on: $1.shard) }) <= Self.maxDocuments else {
             throw .badValue("\(name) is too large: a load can query at most \(Self.maxDocuments) documents.")
@@ -39,6 +42,16 @@ package struct QueryProfiler {
         self.cluster = cluster
         self.name = name
         source = ReadSource(parts: parts, pattern: cluster.routingTable(of: name)?.pattern)
+    }
+
+    /// The balancer leaves hundreds of adjacent orphaned ranges, with which a scan would compare each document.
+    private static func joined(_ ranges: [ShardKeyRange]) -> [ShardKeyRange] {
+        var joined: [ShardKeyRange] = []
+        for range in ranges.sorted(by: { $0.min < $1.min }) {
+            let start = joined.last?.max == range.min ? joined.removeLast().min : range.min
+            joined.append(ShardKeyRange(min: start, max: range.max))
+        }
+        return joined
     }
 
     /// - Throws: BadValue (2) if there are documents, but none has the fields that the filter refers to.
@@ -50,17 +63,24 @@ package struct QueryProfiler {
         throw .badValue("No document of \(name) has a usable value for \(fields).")
     }
 
-    /// - Parameter earlier: A profile whose work is kept if it covers all shards that are asked now.
+    /// - Parameter earlier: A profile whose work is kept if it covers all shards that are asked now. Its sample is
+    ///   kept too, unless the query asks for the newest documents.
     /// - Throws: The errors of find.
     package mutating func profile(_ template: QueryTemplate, keeping earlier: QueryProfile? = nil)
         throws(CommandError) -> QueryProfile
     {
-        let samples = try samples(Self.routedValues, for: template)
+        let kept = template.newest == nil ? earlier : nil
+        let samples = if let kept { kept.samples } else { try samples(Self.routedValues, for: template) }
         let constants = try query(template, samples[0].filter).constants
         var executions: [Execution] = []
         var routes: [QueryProfile.Route] = []
+        var known: [BSONDocument: [ShardID]] = [:]
         for (filter, values) in samples {
-            let shards = cluster.shards(holding: name, matching: try Matcher(filter, constants: constants))
+            let shards =
+                if let shards = known[filter] { shards } else {
+                    cluster.shards(holding: name, matching: try Matcher(filter, constants: constants))
+                }
+            known[filter] = shards
             executions.append(((filter, values), shards))
             let place = routes.firstIndex { $0.shards == shards } ?? routes.count
             if place == routes.count { routes.append(QueryProfile.Route(shards: shards)) }
@@ -75,6 +95,7 @@ package struct QueryProfiler {
             profile = try run(executions, of: template)
         }
         profile.routes = routes
+        profile.samples = samples
         let isAnalyzed = cluster.querySamplers[name]?.samplesPerSecond != nil
         profile.analyzedFilters = isAnalyzed ? try self.samples(Self.analyzedValues, for: template).map(\.filter) : []
         WorkMeter.spend(profile.analyzedFilters.count)
@@ -104,9 +125,7 @@ package struct QueryProfiler {
             if hasEnough, isCovered { continue }
             let filter = execution.sample.filter
             let run = if let earlier = known[filter] { earlier } else { try execute(execution, of: template) }
-            if known.updateValue(run, forKey: filter) == nil || place == 0 {
-                examined += run.work.reduce(0) { $0 + Int($1.keys + $1.documents) }
-            }
+            if known.updateValue(run, forKey: filter) == nil || place == 0 { examined += run.examined }
             runs.append((place, run))
             groups.countRun(of: place)
             asked.formUnion(execution.shards)
@@ -136,6 +155,7 @@ package struct QueryProfiler {
             total += weight
             profile.returned += (Double(run.returned) - profile.returned) / (total / weight)
         }
+        for slot in profile.work.indices { profile.work[slot].countIndexShares() }
         let plans = profile.work.flatMap(\.plans)
         let counts = Dictionary(zip(plans, profile.work.flatMap(\.weights)), uniquingKeysWith: +)
         profile.plan = plans.max { counts[$0, default: 0] < counts[$1, default: 0] } ?? profile.plan
@@ -148,7 +168,7 @@ package struct QueryProfiler {
         let skipped = execution.shards.count > 1 ? query.skip : 0
         query.skip -= skipped
         query.limit? += skipped
-        var run: Run = ([], 0, true)
+        var run: Run = ([], 0, 0, true)
         for shard in execution.shards {
             guard let part = source.parts.first(where: { $0.shard == shard }) else {
                 run.work.append(QueryProfile.Work(plans: [QueryProfile.Plan()]))
@@ -161,11 +181,13 @@ package struct QueryProfiler {
             ).plans().winner
             let figures = try PlanRun(stage, on: part, of: source, StepBudget()).figures
             let plan = QueryProfile.Plan(stage)
-            run.work.append(
-                QueryProfile.Work(
-                    plans: [plan], keys: Double(figures.totalKeys), documents: Double(figures.totalDocuments),
-                    sorted: Double(stage.sortedRows(figures)), returned: Double(figures.returned)))
-            run.returned += figures.returned
+            var work = QueryProfile.Work(
+                plans: [plan], keys: Double(figures.totalKeys), documents: Double(figures.totalDocuments),
+                sorted: Double(stage.sortedRows(figures)), returned: Double(figures.returned))
+            work.apply(part.stored.weight, limit: query.limit, stopsAtLimit: !plan.sortsInMemory)
+            run.work.append(work)
+            run.returned += Int(work.returned)
+            run.examined += figures.totalKeys + figures.totalDocuments
             run.scansAll = run.scansAll && plan.indexes.isEmpty && (query.limit == nil || plan.sortsInMemory)
         }
         run.returned = max(0, min(run.returned, query.limit ?? .max) - skipped)
@@ -230,6 +252,25 @@ package struct QueryProfiler {
             return hash.value
         }
         return found.indices.sorted { hashes[$0] < hashes[$1] }.map { found[$0].document }
+    }
+}
+
+extension QueryProfile.Work {
+    /// Turns one execution on a sample into an estimate for the whole collection.
+    fileprivate mutating func apply(_ weight: SampleWeight, limit: Int?, stopsAtLimit: Bool) {
+        guard weight.isSample else { return }
+        // The query's values come from one of the documents, which stands only for itself. So a unique lookup stays one.
+        func estimate(_ count: Double) -> Double { count > 1 ? 1 + (count - 1) * weight.factor : count }
+        let limit = limit.map(Double.init) ?? .infinity
+        if stopsAtLimit, returned >= limit { return }
+        // An index scan may examine one key beyond its bounds.
+        let examined = max(1, documents, returned, keys - 1)
+        var factor = estimate(examined) / examined
+        if stopsAtLimit, estimate(returned) > limit { factor = max(1, factor * limit / estimate(returned)) }
+        keys *= factor
+        documents *= factor
+        sorted = estimate(sorted)
+        returned = min(limit, estimate(returned))
     }
 }
 

@@ -21,6 +21,12 @@ enum HostNames {
 
     static func isLocal(_ address: String) -> Bool { ["localhost", "127.0.0.1"].contains(host(of: address)) }
 
+    /// Whether a ready-made cluster can have a server there: the name is in the sandbox's domain, or has no domain.
+    static func resolves(_ address: String) -> Bool {
+        let name = host(of: address).lowercased()
+        return !name.contains(".") || name.drop { $0 != "." }.dropFirst() == domain
+    }
+
     /// 0 is a, 25 is z, 26 is aa.
     private static func letters(_ index: Int) -> String {
         let letter = String(UnicodeScalar(UInt8(97 + index % 26)))

@@ -11,7 +11,13 @@ extension Cluster {
 
     /// Attaches processes to the new members of a changed configuration.
     mutating func attachProcesses(toNewMembersOf set: SetRef) {
-        guard servers.isInUse else { return }
+        guard servers.isInUse else {
+            for (index, member) in self[set].members.enumerated()
+            where !member.isDown && !HostNames.resolves(member.host) {
+                self[set].markMissing(index, at: now)
+            }
+            return
+        }
         for member in self[set].members.indices where process(of: member, in: set) == nil {
             attachProcess(to: member, in: set)
             if self[set, member].isDown, process(of: member, in: set) != nil { restart(member, in: set) }

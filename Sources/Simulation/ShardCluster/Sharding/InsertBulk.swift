@@ -20,6 +20,7 @@ extension Cluster {
     ) throws(CommandError) -> BulkResult {
         try batch.validate()
         try requireWritable(name)
+        try requireInsertable(name)
         try requireNoMovePrimary(name)
         try createImplicitly(name)
         let shape = BulkShape(batch)

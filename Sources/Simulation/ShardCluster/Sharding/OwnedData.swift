@@ -29,10 +29,12 @@ extension Cluster {
         return shards[shard.slot].orphans.reduce(stored) { $0 - ($1.namespace == name ? $1.documents : 0) }
     }
 
-    /// The size of a shard's documents, without orphans.
+    /// The weighted size of a shard's documents, without orphans.
     package func ownedBytes(of name: Namespace, on shard: ShardID) -> Int64 {
-        let stored = shards[shard.slot].collections.read(name) { $0.dataBytes } ?? 0
-        return shards[shard.slot].orphans.reduce(stored) { $0 - ($1.namespace == name ? $1.bytes : 0) }
+        guard let (stored, weight) = shards[shard.slot].collections.read(name, { ($0.dataBytes, $0.weight) }) else {
+            return 0
+        }
+        return weight.scaled(shards[shard.slot].orphans.reduce(stored) { $0 - ($1.namespace == name ? $1.bytes : 0) })
     }
 
     /// The orphaned ranges that reads on a shard must skip; nil if there are none.
@@ -52,14 +54,14 @@ extension Cluster {
     /// The end of a range that begins at `min` and fills one range size; at most the chunk's end.
     func upperEnd(from min: KeyBound, in chunk: Chunk, of entry: CollectionEntry) -> KeyBound {
         let rest = ShardKeyRange(min: min, max: chunk.max)
-        return splits(of: rest, in: entry, on: chunk.shard)?.point(filling: .lower, with: catalog.rangeSizeBytes(entry))
+        return splits(of: rest, in: entry, on: chunk.shard)?.point(filling: .lower, with: rangeSizeBytes(of: entry))
             ?? chunk.max
     }
 
     /// The start of a range that ends at `max` and fills one range size; at least the chunk's start.
     func lowerEnd(to max: KeyBound, in chunk: Chunk, of entry: CollectionEntry) -> KeyBound {
         let rest = ShardKeyRange(min: chunk.min, max: max)
-        return splits(of: rest, in: entry, on: chunk.shard)?.point(filling: .upper, with: catalog.rangeSizeBytes(entry))
+        return splits(of: rest, in: entry, on: chunk.shard)?.point(filling: .upper, with: rangeSizeBytes(of: entry))
             ?? chunk.min
     }
 
@@ -107,11 +109,11 @@ extension Cluster {
         recordCollectionChange(of: entry.namespace, "range deletion", on: shard)
     }
 
-    /// An empty collection with the same UUID, indexes and options.
+    /// An empty collection with the same UUID, indexes, options and weight.
     func emptyCopy(of stored: StoredCollection) throws(CommandError) -> StoredCollection {
         try StoredCollection(
             namespace: stored.namespace, uuid: stored.uuid, indexes: stored.indexes, options: stored.options,
-            hash: HashedKey.hash)
+            weight: stored.weight, hash: HashedKey.hash)
     }
 }
 

@@ -59,10 +59,10 @@ package struct Shard: Sendable {
         branches.reduce(history.oplog.bytes + history.undo.bytes) { $0 + $1.oplog.bytes + $1.undo.bytes }
     }
 
-    /// BSON bytes of all stored documents, including orphans.
+    /// The weighted BSON bytes of all stored documents, including orphans.
     package var dataBytes: Int64 {
         var sum: Int64 = 0
-        collections.forEachValue { sum += $0.dataBytes }
+        collections.forEachValue { sum += $0.weightedBytes }
         return sum
     }
 }

@@ -39,8 +39,10 @@ struct SplitSearch {
     ///
     /// If the other side would have less than 80 % of that, the range is split evenly or not at all.
     func point(filling side: Side, with bytes: Int64) -> KeyBound? {
-        guard stored.count > 0, stored.dataBytes >= bytes else { return nil }
-        let full = Self.documents(filling: bytes, of: stored)
+        guard stored.count > 0, stored.weightedBytes >= bytes else { return nil }
+        // The server's lower part lacks the document at the split. In a sample, that is much of a range.
+        let extra = stored.weight.isSample && side == .lower ? 1 : 0
+        let full = Self.documents(filling: bytes, of: stored) + extra
         guard count >= full, let split = split(after: full, on: side) else { return nil }
         let rest = count - split.passed
         if rest * 10 >= full * 8 { return split.key }
@@ -51,10 +53,11 @@ struct SplitSearch {
     /// The key of the document in the middle; nil if all documents have the same shard key.
     func median() -> KeyBound? { count > 1 ? split(after: count / 2 + 1, on: .lower)?.key : nil }
 
-    /// How many documents of the collection's average size fill a number of bytes.
+    /// How many stored documents of the collection's average size fill a weighted number of bytes.
     static func documents(filling bytes: Int64, of stored: StoredCollection) -> Int {
-        let average = max(1, stored.dataBytes / Int64(max(1, stored.count)))
-        return Int(max(1, bytes / average))
+        let average = max(1, stored.weightedBytes / Int64(max(1, stored.count)))
+        let rounding = stored.weight.isSample ? average / 2 : 0
+        return Int(max(1, (bytes + rounding) / average))
     }
 
     /// The key of the n-th document, or the next one if nothing would remain on that side.

@@ -136,12 +136,14 @@ extension Cluster {
             $0.namespace == entry.namespace && !$0.isCommitted && chunk.range.contains($0.range)
         }
         let bounds = [chunk.min] + (moving.map { [$0.range.min, $0.range.max] } ?? []) + [chunk.max]
+        let weight = weight(of: entry.namespace)
+        let rangeSize = rangeSizeBytes(of: entry)
         return zip(bounds, bounds.dropFirst()).filter { $0 < $1 }.map { low, high in
             let range = ShardKeyRange(min: low, max: high)
             let totals = counters[shard]?.totals(in: entry.pattern.keyRange(range)) ?? DocumentTotals()
             return KeyAxis.Segment(
-                range: range, shard: shard, documents: totals.count, bytes: totals.bytes,
-                fitsOneMove: totals.bytes <= catalog.rangeSizeBytes(entry),
+                range: range, shard: shard, documents: totals.count, bytes: weight.scaled(totals.bytes),
+                fitsOneMove: weight.scaled(totals.bytes) <= rangeSize,
                 isJumbo: chunk.jumbo, move: moving?.range == range ? moving?.id.number : nil)
         }
     }

@@ -125,7 +125,8 @@ extension Cluster {
     }
 
     private func progress(of resharding: Resharding) -> Double {
-        min(1, Double(now - resharding.startedAt) / Double(max(minimumDuration, 1)))
+        let elapsed = now - resharding.startedAt
+        return Double(elapsed) / Double(max(elapsed + remainingTime(of: resharding), 1))
     }
 
     private func collectionMove(_ ids: [ShardID]) -> ShardingSnapshot.CollectionMove? {
@@ -141,7 +142,8 @@ extension Cluster {
         let totals = name.map { ownedTotals(of: $0, on: id) } ?? DocumentTotals()
         return ShardingSnapshot.Holder(
             name: shard.name, order: shard.order - 1, zones: shard.zones, isDraining: shard.isDraining,
-            hasPrimary: shard.replicaSet.primary != nil, documents: totals.count, bytes: totals.bytes, chunks: chunks)
+            hasPrimary: shard.replicaSet.primary != nil, documents: totals.count,
+            bytes: name.map { ownedBytes(of: $0, on: id) } ?? 0, chunks: chunks)
     }
 
     private func balancerState(for entry: CollectionEntry?) -> ShardingSnapshot.BalancerState {
@@ -161,7 +163,7 @@ extension Cluster {
         switch migration.phase {
         case .registering, .waitingForRangeDeletion: move.progress = 0
         case .cloning(let documents, let bytes):
-            let span = MigrationTimes.clone(documents: documents, bytes: bytes)
+            let span = cloneTime(ofRange: DocumentTotals(count: documents, bytes: bytes), in: entry)
             move.progress = min(1, Double(now - migration.phaseBegan) / Double(span))
         default: break
         }

@@ -32,6 +32,9 @@ extension KeySet {
                 "Whether loads fill the oplog, and idle primaries write no-ops; by default true."),
             YAMLKey("fileOwners", .flag, "Whether the service needs a `chown` to use a new data directory."),
             YAMLKey(
+                "copySpeed", .count(SandboxConfiguration.copySpeeds),
+                "The megabytes per second at which a shard receives a range, or its part of a resharding."),
+            YAMLKey(
                 "indexBuildRate", .count(SandboxConfiguration.indexBuildRates),
                 "The documents per second that a shard scans for `createIndex`."),
             YAMLKey("compose", .either([.text, .list(.text)]), "Compose files, whose MongoDB services become hosts."),

@@ -74,6 +74,7 @@ import Testing
                 "typing": option("typing: mongoimport"), "decimal": option("decimal: comma"),
                 "dates": option("dates: day-first"), "missing": option("missing: [NA]"),
                 "separator": option("separator: semicolon"), "header": option("header: 2"),
+                "size": option("size: 9GB"),
             ]),
         BlockKind.step.phrase: Roles(
             lab: lab("```step\nminutes: 5\n@\n```"),

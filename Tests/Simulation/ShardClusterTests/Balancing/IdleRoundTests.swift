@@ -13,7 +13,9 @@ import Testing
         harness.run(["addShardToZone": "shard-01", "zone": "z"])
     }
 
-    @Test mutating func onlyRoundsAfterAChangeCostWork() {
+    @Test(arguments: [false, true])
+    mutating func onlyRoundsAfterAChangeCostWork(writesPeriodicNoops: Bool) {
+        if writesPeriodicNoops { harness.cluster.events.schedule(.periodicNoop, at: harness.cluster.now) }
         for low in 0..<50 {
             harness.run([
                 "updateZoneKeyRange": "test.a", "min": ["key": .integer(low)], "max": ["key": .integer(low + 1)],
@@ -24,7 +26,8 @@ import Testing
         harness.run(["insert": "a", "documents": [["key": 1]]], in: "test")
         let meter = WorkMeter(limit: 0)
         meter.measure { harness.cluster.advance(to: harness.cluster.now + .seconds(200)) }
-        #expect((50..<100).contains(-meter.left))
+        // One full round of the twenty, and 8 units for each no-op on three shards.
+        #expect((writesPeriodicNoops ? 500..<600 : 50..<100).contains(-meter.left))
     }
 
     @Test mutating func skippingRoundsChangesNothing() throws {

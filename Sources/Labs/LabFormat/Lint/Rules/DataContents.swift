@@ -15,6 +15,7 @@ enum DataContents: LabRule {
             case .success(let data):
                 for warning in data.warnings { report(warning, .dataUnusual) }
                 documents += data.documents.count
+                checkSample(data, of: entry, linted)
             }
             guard documents <= DataSet.maxDocuments else {
                 return linted.findings.report(
@@ -22,6 +23,24 @@ enum DataContents: LabRule {
                     "The lab's files exceed the limit of \(DataSet.maxDocuments) documents in total",
                     "Use a sample of the data")
             }
+        }
+    }
+
+    /// A query sees only the sample, so its results and costs would contradict the collection's statistics.
+    private static func checkSample(_ data: DataSet, of entry: DataEntry, _ linted: LintedLab) {
+        guard let size = entry.sizeBytes else { return }
+        do { try data.check(standingFor: size) } catch {
+            linted.findings.report(.dataFile, at: entry.position, error.message, error.remedy)
+        }
+        let name = entry.into.drop { $0 != "." }.dropFirst()
+        let uses = [".\(name).", "\"\(name)\"", "'\(name)'"]
+        for exercise in linted.lab.steps.flatMap(\.exercises) where exercise.test == nil {
+            let code = exercise.answers.map(\.fragment.filled).joined()
+            guard uses.contains(where: { code.contains($0) }) else { continue }
+            linted.findings.report(
+                .blockPlace, atLine: exercise.line,
+                "A query exercise cannot use `\(entry.into)`, because queries see only its sample",
+                "Remove `size`, or load the file into another collection for the exercise")
         }
     }
 }

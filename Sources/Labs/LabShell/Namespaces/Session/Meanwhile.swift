@@ -1,5 +1,6 @@
 import BSON
 import LabSandbox
+import ShardCluster
 import ShellSyntax
 import Signatures
 import SimKernel
@@ -18,7 +19,7 @@ struct Monitor {
 
 let meanwhileMethod = Method(
     "meanwhile", [.function("command"), .function("look"), .document("options").optional], .readsOrWrites,
-    "Runs a command and monitors the cluster meanwhile. Calls the second function every minute, or at the interval given as every, and prints its result when it changes. That function runs on a copy of the cluster, so its writes are discarded.",
+    "Runs a command and monitors the cluster meanwhile. Calls the second function every minute, or at the interval given as every, and prints its result when it changes. That function runs on a copy of the cluster, so its writes are discarded, except that it can abort or commit a resharding.",
     example: "meanwhile(() => sh.reshardCollection(\"shop.orders\", { region: 1 }), () => db.currentOp().inprog.length)"
 ) { machine, call in
     _ = try machine.simulation(for: "meanwhile", at: call.span)
@@ -48,10 +49,12 @@ extension Machine {
         guard let monitor, !isOnCopy else {
             guard let report = reportSecond else { return world.run(command, database: database, on: node) }
             let second: Micros = .seconds(1 as Int64)
-            return world.run(command, database: database, on: node, every: second, from: world.now + second, report)
+            return world.run(command, database: database, on: node, every: second, from: world.now + second) {
+                report($0)
+            }
         }
         return world.run(command, database: database, on: node, every: monitor.every, from: monitor.next) { sandbox in
-            self.runMonitor(at: copy sandbox)
+            if let request = self.runMonitor(at: sandbox) { sandbox.apply(request) }
         }
     }
 
@@ -62,24 +65,29 @@ extension Machine {
         let end = world.now.addingReportingOverflow(span).partialValue
         while let next = monitor?.next, let simulation = world.simulation, !isOnCopy, next <= end, !stop.isRequested {
             try wait(&self, max(next - world.now, 0))
-            runMonitor(at: simulation.copy)
+            if let request = runMonitor(at: simulation.copy) { simulation.apply(request) }
         }
         try wait(&self, monitor == nil ? span : max(end - world.now, 0))
     }
 
     /// Calls the monitor on a copy of the cluster, so that it can't disturb the command.
-    private mutating func runMonitor(at sandbox: Sandbox) {
-        guard var current = monitor else { return }
+    ///
+    /// - Returns: Its request to end a resharding, which is the one change that takes effect.
+    private mutating func runMonitor(at sandbox: Sandbox) -> Resharding.Request? {
+        guard var current = monitor else { return nil }
         current.next = sandbox.now + current.every
         monitor = current
-        guard current.error == nil else { return }
+        guard current.error == nil else { return nil }
+        var request: Resharding.Request?
         do throws(Interruption) {
             var brief: Brief?
             let shown = try onCopy(of: sandbox) { (machine) throws(Interruption) in
                 let calls = machine.state.client.calls
                 let value = try machine.call(current.function, [], at: current.span)
+                let last = machine.world.simulation?.cluster.lastReshardingRequest
+                if last != sandbox.cluster.lastReshardingRequest { request = last }
                 let text = try machine.resultText(value)
-                if machine.state.client.calls.attempts > calls.attempts {
+                if machine.state.client.calls.attempts > calls.attempts + (request == nil ? 0 : 1) {
                     try machine.warn(
                         "Warning: the second function of meanwhile runs on a copy of the cluster, so its changes are discarded."
                     )
@@ -88,11 +96,12 @@ extension Machine {
                 brief = try machine.brief(of: value, whole: text)
                 return .string(text)
             }
-            guard case .string(let text) = shown, text != current.shown else { return }
+            guard case .string(let text) = shown, text != current.shown else { return request }
             try print(text, brief: brief)
             monitor?.shown = text
         } catch {
             monitor?.error = error
         }
+        return request
     }
 }

@@ -4,7 +4,7 @@ import Signatures
 private let reshardCollectionMethod = Method(
     "reshardCollection",
     [.string("namespace"), .document("key"), .any("unique").optional, .document("options").optional], .writes,
-    "Changes the shard key of a collection; returns when it is done. Use `meanwhile` to monitor its progress.",
+    "Changes the shard key of a collection; returns when it is done. Use `meanwhile` to monitor or abort it.",
     example: "sh.reshardCollection(\"shop.orders\", { region: 1 })"
 ) { machine, call in try machine.sendShardKey(as: "reshardCollection", call) }
 
@@ -38,10 +38,11 @@ let reshardingMethods: [Method] = [
     reshardCollectionMethod,
     sending(
         "abortReshardCollection", "abortReshardCollection", [.string("namespace")], fields: [],
-        "Aborts a resharding operation.", example: "sh.abortReshardCollection(\"shop.orders\")"),
+        "Aborts a resharding operation. Call it in the second function of `meanwhile`.",
+        example: "sh.abortReshardCollection(\"shop.orders\")"),
     sending(
         "commitReshardCollection", "commitReshardCollection", [.string("namespace")], fields: [],
-        "Commits a resharding operation without waiting any longer.",
+        "Lets a resharding block writes and commit without catching up first. It still takes its minimum of five minutes.",
         example: "sh.commitReshardCollection(\"shop.orders\")"),
     sending(
         "moveCollection", "moveCollection", [.string("namespace"), .string("shard")], fields: ["toShard"],

@@ -5,6 +5,8 @@ import SimKernel
 extension Load {
     /// Prices are kept until this share of the data has changed.
     private static let toleratedChange = 0.1
+    /// The same for routes, in a collection with small ranges.
+    private static let toleratedRouteChange: Double = 0.02
 
     /// Prices the queries of a new load.
     ///
@@ -27,9 +29,13 @@ extension Load {
     mutating func renewPrices(in cluster: Cluster, reroutesNewest: Bool) {
         let basis = ProfileBasis(of: specification.namespace, in: cluster)
         let isStale = priced.map(basis.change) ?? 1 >= Self.toleratedChange
-        guard isStale || reroutesNewest && routed.map(basis.change) != 0 else { return }
+        let change = routed.map(basis.change) ?? 1
+        let reroutes = basis.hasSmallRanges ? change >= Self.toleratedRouteChange : reroutesNewest && change != 0
+        guard isStale || reroutes else { return }
         var profiler: QueryProfiler?
-        for (index, query) in queries.enumerated() where isStale || query.template.newest != nil && query.error == nil {
+        for (index, query) in queries.enumerated() {
+            let hasOldRoutes = query.error == nil && (basis.hasSmallRanges || query.template.newest != nil)
+            guard isStale || hasOldRoutes else { continue }
             do throws(CommandError) {
                 var shared =
                     if let profiler { profiler } else { try QueryProfiler(of: specification.namespace, in: cluster) }

@@ -31,7 +31,7 @@ extension Cluster {
         }
         if freed > 0 { shards[shard.slot].collections[name]?.files.rewrite(on: member) }
         // Data from the end of the file moves into the gaps.
-        let seconds = min(freed, stored?.dataBytes ?? 0) / ReplicationTimes.copyBytesPerSecond
+        let seconds = min(freed, stored?.weightedBytes ?? 0) / ReplicationTimes.copyBytesPerSecond
         return .reply(success(["bytesFreed": .integer(freed)]), latency: CommandCosts.local + .seconds(seconds))
     }
 }

@@ -62,7 +62,7 @@ extension Cluster {
         for shard in contactTargets(of: name, request) {
             guard let stored = self[shard].collections[name] else { continue }
             guard let min, let max else {
-                totals = totals + DocumentTotals(count: stored.count, bytes: stored.dataBytes)
+                totals = totals + stored.weightedTotals
                 continue
             }
             let pattern = try ShardKeyPattern(
@@ -71,7 +71,7 @@ extension Cluster {
                 throw .operationFailed("Couldn't find valid index containing key pattern")
             }
             let range = ShardKeyRange(min: try pattern.bound(min), max: try pattern.bound(max))
-            totals = totals + stored.totals(in: pattern.keyRange(range), keyIndex: index)
+            totals = totals + stored.weight.scaled(stored.totals(in: pattern.keyRange(range), keyIndex: index))
         }
         let reply: BSONDocument = [
             "size": .int64(totals.bytes), "numObjects": .int64(Int64(totals.count)), "millis": .int64(0),

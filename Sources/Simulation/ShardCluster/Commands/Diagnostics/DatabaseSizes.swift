@@ -87,8 +87,8 @@ extension Cluster {
                 guard let stored = self[shard].collections[name] else { continue }
                 sum.collections += 1
                 sum.indexes += stored.indexes.count
-                sum.objects += Int64(stored.count)
-                sum.dataBytes += stored.dataBytes
+                sum.objects += Int64(stored.weightedCount)
+                sum.dataBytes += stored.weightedBytes
                 sum.freeBytes += stored.freeBytes(on: member)
                 sum.indexBytes += stored.totalIndexBytes
             }

@@ -47,7 +47,7 @@ extension Cluster {
             if fields["storageStats"] != nil, let own = statistics(of: name, on: shard, request, scale: scale ?? 1) {
                 entry.append("storageStats", .document(own.setting("ns", nil)))
             }
-            if fields["count"] != nil { entry.append("count", .integer(stored.count)) }
+            if fields["count"] != nil { entry.append("count", .integer(stored.weightedCount)) }
             return entry
         }
     }

@@ -85,13 +85,13 @@ extension Cluster {
         catalog.collections.names.filter { isSharded($0) }.map { name in
             let shards = activeShards.compactMap { shard -> BSONValue? in
                 guard let stored = self[shard].collections[name] else { return nil }
-                let owned = ownedTotals(of: name, on: shard)
+                let owned = stored.weight.scaled(ownedTotals(of: name, on: shard))
                 return [
                     "shardName": .string(self[shard].name),
-                    "numOrphanedDocs": .integer(Int64(stored.count - owned.count)),
+                    "numOrphanedDocs": .integer(Int64(stored.weightedCount - owned.count)),
                     "numOwnedDocuments": .integer(Int64(owned.count)),
                     "ownedSizeBytes": .integer(owned.bytes),
-                    "orphanedSizeBytes": .integer(stored.dataBytes - owned.bytes),
+                    "orphanedSizeBytes": .integer(stored.weightedBytes - owned.bytes),
                 ]
             }
             return ["ns": .string(name.text), "shards": .array(shards)]

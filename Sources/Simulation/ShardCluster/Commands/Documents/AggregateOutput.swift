@@ -38,6 +38,7 @@ extension Cluster {
         }
         try requireWritable(name)
         let old = firstShare(of: name)
+        try old?.requireInsertable()
         guard old?.options?.capped == nil else {
             throw .location(17152, "namespace '\(name)' is capped so it can't be used for $out")
         }

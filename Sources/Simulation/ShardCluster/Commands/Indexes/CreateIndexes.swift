@@ -30,12 +30,18 @@ extension Cluster {
                 "add index fails, too many indexes for \(name) key:\(wanted.last?.key.serverText ?? "")")
         }
         if !wanted.isEmpty, !created {
+            guard resharding?.namespace != name else {
+                throw CommandError(
+                    .reshardCollectionInProgress, "reshardCollection is in progress for namespace \(name)"
+                )
+                .inside("Index build failed")
+            }
             try requireIndexableInTransaction(name)
             if let build = startIndexBuild(request, on: name) { return .waiting(build) }
         }
         try buildEverywhere(wanted, on: name)
         scheduleExpiry()
-        let documents = shards.map { $0.collections[name]?.count ?? 0 }.max() ?? 0
+        let documents = shards.map { $0.collections[name]?.weightedCount ?? 0 }.max() ?? 0
         var reply: BSONDocument = [
             "numIndexesBefore": .integer(before.count), "numIndexesAfter": .integer(before.count + wanted.count),
         ]

@@ -21,7 +21,7 @@ extension Cluster {
     /// Nil if the indexes can be created at once.
     mutating func startIndexBuild(_ request: CommandRequest, on name: Namespace) -> OperationID? {
         guard indexBuildRate != nil || disturbedSets > 0, !request.hasScannedForIndexes else { return nil }
-        let scans = storingShards.map { (shard: $0, documents: self[$0].collections[name]?.count ?? 0) }
+        let scans = storingShards.map { (shard: $0, documents: self[$0].collections[name]?.weightedCount ?? 0) }
         guard let documents = scans.map(\.documents).max(), documents > 0 else { return nil }
         let build = IndexBuild(
             request: request, namespace: name, startedAt: now, scans: scans.filter { $0.documents > 0 })

@@ -179,9 +179,11 @@ extension Cluster {
     ) -> Bool {
         let known = self[set].members.firstIndex { $0.host == entry.host }
         if let known, self[set, known].address == entry.address { return answers(known, to: member, in: set) }
-        guard let index = place(.member(set, member)),
-            entry.settings.arbiterOnly || self[set].configuration.entries.contains(where: { $0.id == entry.id })
-        else { return true }
+        guard entry.settings.arbiterOnly || self[set].configuration.entries.contains(where: { $0.id == entry.id })
+        else {
+            return true
+        }
+        guard let index = place(.member(set, member)) else { return HostNames.resolves(entry.host) }
         return refusal(of: entry.address, by: index) == nil
     }
 

@@ -57,6 +57,18 @@ struct ReshardedData {
         }
     }
 
+    /// The fraction of the bytes that each of `chunks.shards` receives.
+    func fractions(of chunks: ChunkMap) -> [Double] {
+        let counters = donors.compactMap { $0.stored.rangeCounter(keyIndex: $0.keyIndex) }
+        var bytes: [ShardID: Int64] = [:]
+        for chunk in chunks.chunks {
+            let range = pattern.keyRange(chunk.range)
+            bytes[chunk.shard, default: 0] += counters.reduce(0) { $0 + $1.totals(in: range).bytes }
+        }
+        let all = totals.bytes
+        return chunks.shards.map { all > 0 ? Double(bytes[$0] ?? 0) / Double(all) : 1 / Double(chunks.shards.count) }
+    }
+
     /// The documents of each shard after the resharding.
     ///
     /// - Throws: DuplicateKey (11000) if documents with the same `_id` or unique key meet on one shard.
@@ -71,7 +83,7 @@ struct ReshardedData {
                     shard,
                     try StoredCollection(
                         namespace: model.namespace, uuid: uuid.bytes, indexes: model.indexes, options: model.options,
-                        hash: HashedKey.hash)
+                        weight: model.weight, hash: HashedKey.hash)
                 ))
         }
         for donor in donors where donor.stored.count > 0 {

@@ -10,6 +10,7 @@ package struct Resharding: Sendable {
     /// The coordinator's steps.
     package enum Phase: Sendable, Hashable {
         case initializing
+        /// The size is weighted.
         case cloning(documents: Int, bytes: Int64)
         case buildingIndex
         /// Writes that arrived during cloning are applied in passes, until less than two seconds of them remain.
@@ -17,17 +18,12 @@ package struct Resharding: Sendable {
         case blockingWrites
         /// Reads wait too, while the new collection replaces the old one.
         case committing
+    }
 
-        /// `coordinatorState` of currentOp.
-        package var coordinatorState: String {
-            switch self {
-            case .initializing: "initializing"
-            case .cloning: "cloning"
-            case .buildingIndex, .applying: "applying"
-            case .blockingWrites: "blocking-writes"
-            case .committing: "committing"
-            }
-        }
+    /// A client's command to end the resharding with this number.
+    package enum Request: Sendable, Hashable {
+        case abort(UInt32)
+        case commit(UInt32)
     }
 
     package let number: UInt32
@@ -38,6 +34,8 @@ package struct Resharding: Sendable {
     package let pattern: ShardKeyPattern
     /// The chunks of the collection after resharding.
     package let chunks: ChunkMap
+    /// The fraction of the data that goes to each of `chunks.shards`.
+    let shares: [Double]
     /// The zones of the collection after resharding.
     let zones: [ZoneRange]
     let uuid: BSONBinary
@@ -48,7 +46,7 @@ package struct Resharding: Sendable {
     package var phaseBegan: Micros
     /// Other commands that wait for this operation to end.
     var waiting: [OperationID] = []
-    /// Set by commitReshardCollection: writes are blocked directly after cloning, however many remain to be applied.
+    /// Set by commitReshardCollection: writes are blocked after the minimum duration, however many remain to be applied.
     var isCommitForced = false
 
     var blocksWrites: Bool { phase == .blockingWrites || phase == .committing }

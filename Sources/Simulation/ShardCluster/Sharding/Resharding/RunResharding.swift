@@ -70,11 +70,10 @@ extension Cluster {
         }
         let documents = parts.reduce(0) { $0 + countWithoutOrphans($1.stored, on: $1.shard, of: name) }
         switch resharding.phase {
-        case .initializing: clone(donors(of: name), resharding)
-        case .cloning(let cloned, _):
-            let indexes = max(1, firstShare(of: resharding.namespace)?.indexes.count ?? 1)
-            let entries = cloned * indexes / max(1, resharding.chunks.shards.count)
-            enter(.buildingIndex, CommandCosts.indexBuild(documents: entries))
+        case .initializing:
+            let all = weightedTotals(of: name)
+            enter(.cloning(documents: all.count, bytes: all.bytes), cloneTime(of: all, in: resharding))
+        case .cloning: enter(.buildingIndex, indexBuildTime(of: resharding))
         case .buildingIndex:
             enter(.applying(applied: documents), ReshardingTimes.apply)
         case .applying(let applied): apply(resharding, arrived: max(0, documents - applied), documents)
@@ -90,23 +89,22 @@ extension Cluster {
         events.schedule(.reshardingPhaseEnds(number), at: now + span)
     }
 
-    /// All recipients clone at the same time.
-    private mutating func clone(
-        _ donors: [(shard: ShardID, stored: StoredCollection)], _ resharding: Resharding
-    ) {
-        let documents = donors.reduce(0) { $0 + $1.stored.count }
-        let bytes = donors.reduce(0) { $0 + $1.stored.dataBytes }
-        let recipients = max(1, resharding.chunks.shards.count)
-        enter(
-            .cloning(documents: documents, bytes: bytes),
-            MigrationTimes.clone(documents: documents / recipients, bytes: bytes / Int64(recipients)))
+    /// All recipients clone at the same time, so the one with the largest share decides.
+    func cloneTime(of all: DocumentTotals, in resharding: Resharding) -> Micros {
+        cloneTime(of: all.part(resharding.shares.max() ?? 1))
+    }
+
+    func indexBuildTime(of resharding: Resharding) -> Micros {
+        let indexes = max(1, firstShare(of: resharding.namespace)?.indexes.count ?? 1)
+        let largest = weightedTotals(of: resharding.namespace).part(resharding.shares.max() ?? 1)
+        return CommandCosts.indexBuild(documents: largest.count * indexes)
     }
 
     private mutating func apply(_ resharding: Resharding, arrived: Int, _ documents: Int) {
         let remaining = ReshardingTimes.applying(arrived)
         let isOldEnough = now - resharding.startedAt >= minimumDuration
         let threshold = span(.remainingReshardingOperationTimeThresholdMillis, of: .config)
-        if resharding.isCommitForced || (isOldEnough && remaining < threshold) {
+        if isOldEnough, resharding.isCommitForced || remaining < threshold {
             enter(.blockingWrites, ReshardingTimes.blockWrites + remaining)
         } else {
             enter(.applying(applied: documents), max(ReshardingTimes.apply, remaining))
@@ -174,6 +172,13 @@ extension Cluster {
         entry.unsplittable = resharding.endsUnsharded
         if let old { entry.keepBalancing(of: old) }
         catalog.collections[name] = entry
+    }
+
+    /// Aborts the running resharding if a shard whose disk is full is one of its recipients.
+    package mutating func abortResharding(forFullDiskOf shard: ShardID) {
+        guard let resharding, resharding.phase != .committing, resharding.chunks.shards.contains(shard) else { return }
+        let error = CommandError(.outOfDiskSpace, "The disk has no room for its copy of \(resharding.namespace)")
+        abort(resharding, error.inside("Recipient shard \(self[shard].name) reached an unrecoverable error"))
     }
 
     /// Ends a resharding without changing the collection.
