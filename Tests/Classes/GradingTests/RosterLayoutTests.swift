@@ -26,6 +26,8 @@ struct RosterLayoutTests {
         "Full name,Last,First,Section ID,User ID\nLearner X A,A,Learner,7,101\nLearner Y B,B,Learner,7,102",
         ",Nom,Prénom,Numéro étudiant,\n,A,Learner,101,\n,Nom,Prénom,Numéro étudiant,\n,B,Learner,102,",
         "\"Last\nname\", First  name ,ID,Quiz\nA,Learner,101,3\nB,Learner,102,4\nAverage,,,3.5",
+        "Name,ID\nLearner A,101\nPage 1 of 2\nName,ID\nLearner B,102\n10/01/2027 9:15 AM\nEnd of report,Page 2 of 2",
+        "ID;Name;Standing\n101;Learner A;Good\n102;Learner B;Good\n10.01.2027;Seite 1 von 1;Datenbanken\n;1 of 1",
     ]
 
     private func roster(_ text: String) throws -> Roster { try Roster(bytes: Array(text.utf8), name: "list.csv") }
@@ -49,10 +51,28 @@ struct RosterLayoutTests {
         arguments: [
             "Kin,Called,Email\nA,Learner,a@example.org", "Term,Surname,Email\nSpring,A,a@example.org",
             "Name,Student Name,ID\nDatabases,Learner A,101", "Student,Email\n101,a@example.org",
-            "First name,Last name,Last name,ID\nLearner,A,B,101",
+            "First name,Last name,Last name,ID\nLearner,A,B,101", "Name;Rufname;Matrikelnummer\nA;Learner;101",
         ])
     func refusesAmbiguousNames(layout: String) {
         #expect(failure { try roster(layout) }.hasPrefix("Cannot tell which column of list.csv has the names."))
+    }
+
+    @Test("Page is also a name")
+    func keepsPage() throws {
+        #expect(try roster("Name,ID\nLearner Page,101\nPage Learner,").entries.count == 2)
+    }
+
+    @Test("A stored roster with one-word names beside an unknown title keeps its people")
+    func storedNames() throws {
+        let file = RosterFile(name: "list.csv", bytes: Array("Name,Standing,ID\nLearner,Good,101".utf8), uploaded: 0)
+        #expect(try Roster(file).entries.map(\.name) == ["Learner"])
+    }
+
+    @Test func oneColumnCannotHoldNamesAndIdentifiers() throws {
+        let file = try temporaryFolder().appending(path: "list.csv")
+        try Data("Who,Badge\nLearner A,101".utf8).write(to: file)
+        let message = failure { try Roster(path: file.path, nameColumns: ["1"], idColumns: ["1"]) }
+        #expect(message.hasPrefix("The column \"Who\" was passed to both --name-column and --id-column."))
     }
 
     @Test("A title that earlier releases did not know leaves the key of a stored match as it is")

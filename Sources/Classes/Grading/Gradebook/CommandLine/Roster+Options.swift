@@ -20,8 +20,16 @@ extension Roster {
             return isReplaced ? nil : role
         }
         let nameRoles: [ColumnRole] = nameColumns.count == 1 ? [.fullName] : [.givenName, .familyName]
-        for (title, role) in zip(nameColumns, nameRoles) { roles[try table.column(title)] = role }
-        for title in idColumns { roles[try table.column(title)] = .identifier }
+        var chosen: [Int: ColumnRole] = [:]
+        for (title, role) in Array(zip(nameColumns, nameRoles)) + idColumns.map({ ($0, .identifier) }) {
+            let column = try table.column(title)
+            if let earlier = chosen.updateValue(role, forKey: column), earlier != role {
+                let options = role == .identifier ? "both --name-column and --id-column" : "--name-column twice"
+                throw PlainError(
+                    "The column \"\(table.titles[column])\" was passed to \(options). Choose two different columns.")
+            }
+            roles[column] = role
+        }
         try self.init(table.choosing(roles)) { missing in
             switch missing {
             case .names: "Choose it with --name-column TITLE, or pass that twice for given and family names."

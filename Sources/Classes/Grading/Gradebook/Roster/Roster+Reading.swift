@@ -18,8 +18,10 @@ extension Roster {
     /// Words of the rows that reports and spreadsheets add below a list.
     private static let summaryWords: Set<String> = [
         "total", "totals", "subtotal", "count", "average", "possible", "students", "enrolled", "records", "printed",
-        "generated", "exported", "summe", "gesamt", "anzahl", "totale", "totaal", "razem",
+        "generated", "exported", "summe", "gesamt", "anzahl", "totale", "totaal", "razem", "report", "confidential",
     ]
+
+    private static let pageWords: Set<String> = ["page", "seite", "pagina", "strona", "sida"]
 
     package init(_ file: RosterFile) throws(PlainError) {
         try self.init(RosterTable(bytes: file.bytes, name: file.name).asStored) { _ in Self.uploadRemedy }
@@ -70,7 +72,9 @@ extension Roster {
             let filled = { (column: Int) -> String? in column < row.count && !row[column].isEmpty ? row[column] : nil }
             let names = header.names.compactMap(filled)
             let identifiers = header.identifiers.compactMap(filled).filter { !CSVText.isFormula($0) }
-            if let summary = summary(in: row, isComplete: !names.isEmpty && !identifiers.isEmpty) {
+            let isComplete =
+                !names.isEmpty && !identifiers.isEmpty && !(names + identifiers).contains(where: isPageNumber)
+            if let summary = summary(in: row, isComplete: isComplete) {
                 summaries.append(summary)
                 continue
             }
@@ -98,7 +102,22 @@ extension Roster {
         guard let label = cells.first else { return nil }
         let hasColon = label.hasSuffix(":") || label.contains(": ")
         let isSummary = isShort && hasColon || !summaryWords.isDisjoint(with: NameWords.plain(label))
-        return isSummary ? cells.joined(separator: " ") : nil
+        let isFooter = cells.contains(where: isPageNumber) || !isComplete && isDate(label)
+        return isSummary || isFooter ? cells.joined(separator: " ") : nil
+    }
+
+    /// Such as "Page 2" or "1 of 3". Page is also a name.
+    private static func isPageNumber(_ cell: String) -> Bool {
+        guard cell.contains(" "), cell.last?.isNumber == true else { return false }
+        let words = NameWords.plain(cell)
+        if words.count == 3, words[1] == "of", Int(words[0]) != nil { return true }
+        return zip(words, words.dropFirst()).contains { pageWords.contains($0) && Int($1) != nil }
+    }
+
+    /// Such as "10/01/2027 9:15 AM" or "2027-01-10".
+    private static func isDate(_ cell: String) -> Bool {
+        let parts = cell.prefix { $0 != " " }.split { "./-".contains($0) }
+        return parts.allSatisfy { Int($0) != nil } && parts.count == 3 && parts.count { $0.count <= 2 } >= 2
     }
 }
 

@@ -15,6 +15,8 @@ struct RosterHeader: Sendable {
     private(set) var names: [Int] = []
     /// The identifier columns, most stable first: Canvas's ID, or else the e-mail address.
     private(set) var identifiers: [Int] = []
+    /// A column "Name" that may hold only a part of the names, so that `names` is empty.
+    private(set) var doubtfulName: Int?
     private let meanings: [ColumnTitle?]
     /// The first rows below the header.
     private let sample: [[String]]
@@ -52,7 +54,11 @@ struct RosterHeader: Sendable {
         meanings = titles.map(ColumnTitle.init)
         canvasColumns = Self.canvasColumns(among: titles)
         roles = titles.map { _ in nil }
-        let nameRoles = findNames()
+        var nameRoles = findNames()
+        if nameRoles.count == 1, let column = nameRoles.keys.first, mayBePartial(column) {
+            doubtfulName = column
+            nameRoles = [:]
+        }
         names = nameRoles.keys.sorted()
         identifiers = findIdentifiers()
         for (column, role) in nameRoles { roles[column] = role }
@@ -82,6 +88,18 @@ struct RosterHeader: Sendable {
         let parts = given + family
         guard meanings[name] == .name, parts.count == 1, !repeats(parts[0], in: name) else { return [name: .fullName] }
         return given.isEmpty ? [name: .givenName, parts[0]: .familyName] : [parts[0]: .givenName, name: .familyName]
+    }
+
+    /// Whether "Name" has mostly single words, and a column with an unknown title could hold the rest of the names.
+    private func mayBePartial(_ name: Int) -> Bool {
+        guard meanings[name] == .name, mostCells(in: name, satisfy: { !$0.contains(" ") && !$0.contains(",") }) == true
+        else { return false }
+        return columns(titled: nil).contains { column in
+            let hasWords = mostCells(in: column) { cell in
+                cell.contains(where: \.isLetter) && !cell.contains { $0.isNumber || $0 == "@" }
+            }
+            return hasWords == true && !repeats(column, in: name)
+        }
     }
 
     private func findIdentifiers() -> [Int] {
