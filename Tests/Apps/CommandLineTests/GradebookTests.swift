@@ -190,6 +190,15 @@ extension CommandLineTests {
             #expect(try shardlab("verify", ".", "--labs", "labs").output.contains("4 of 4 points"))
         }
 
+        @Test("A learner's labs folder inside the course folder does not replace the instructor's")
+        func nestedLabs() throws {
+            let course = try shardlab([("Learner A", true)])
+            let learner = Shardlab(in: course.folder.appending(path: "in"))
+            try learner.write(Shardlab.lab.replacing("== 1", with: ">= 0"), to: "labs/sample/shop.md")
+            #expect(try learner("verify", "0.submission").error.contains("has its own edition of sample/shop"))
+            #expect(try course("verify", "in/0.submission").status == 0)
+        }
+
         @Test("Rejects a file that is not a roster, and never overwrites a submission")
         func refused() throws {
             let shardlab = try shardlab([("ann", true)])

@@ -20,6 +20,8 @@ struct Shardlab {
         try write(Self.lab, to: "labs/sample/shop.md")
     }
 
+    init(in folder: URL) { self.folder = folder }
+
     func write(_ text: String, to name: String) throws { try folder.write(text, to: name) }
 
     func read(_ name: String) throws -> String { try folder.read(name) }

@@ -94,7 +94,11 @@ def test_the_instructors_lab_replaces_the_bundled_one(program):
     shutil.copytree(ROOT / "labs", program.folder / "labs", dirs_exist_ok=True)
     assert grades(program, "a.submission")[0] == 0
     file.write_text(WRITTEN_LAB)
-    assert grades(program, "a.submission")[:2] == (1, {})
+    # Beside the submission, the folder may be the learner's.
+    assert f"has its own edition of {lab}" in program.run("verify", "a.submission").stderr
+    (program.folder / "downloads").mkdir()
+    (program.folder / "a.submission").rename(program.folder / "downloads/a.submission")
+    assert grades(program, "downloads/a.submission")[:2] == (1, {})
 
 
 def test_an_archived_edition_does_not_count_for_new_work(program):

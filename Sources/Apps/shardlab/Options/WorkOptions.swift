@@ -69,25 +69,8 @@ struct WorkOptions: ParsableArguments {
     /// Refuses a nearest labs folder that is among the submissions, because a learner controls it.
     func searchPath() throws -> LabSearchPath {
         let library = try LabSearchPath(labs: labs, dataPath: dataPath)
-        guard labs == nil, EnvironmentVariable.labs.value == nil, let nearest = library.own?.diskPath,
-            let submitted = argument(containing: nearest)
-        else { return library }
-        throw PlainError(
-            "The folder \(DisplayPath.relative(nearest)) is among the submissions in \"\(submitted)\", so a learner "
-                + "may have changed it. Pass your labs with --labs, or run this command from another folder.")
-    }
-
-    /// The argument that names this folder or one above it, however its path is spelled.
-    private func argument(containing folder: String) -> String? {
-        let paths = sequence(first: folder) { (path: String) -> String? in
-            let parent = (path as NSString).deletingLastPathComponent
-            return parent == path ? nil : parent
-        }
-        let folders: [FileFacts] = paths.compactMap { FileFacts($0) }
-        return files.first { file in
-            guard let facts = FileFacts(file) else { return false }
-            return folders.contains { $0.isSameFile(as: facts) }
-        }
+        if labs == nil, EnvironmentVariable.labs.value == nil { try NearestLabs(in: library)?.check(against: files) }
+        return library
     }
 
     func source(in library: LabSearchPath) throws -> any WorkSource {
