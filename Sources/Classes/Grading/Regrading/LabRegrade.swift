@@ -46,10 +46,14 @@ package struct LabRegrade {
         uploadCount = work.uploads.count { $0.result?.lab == edition.lab.id && $0.result?.isRefused == false }
         grader.rules.addEdition(edition.lab, logic: logic)
         let before = try ClassGrades(work, in: schedule, by: grader, now: now)
+        let attempts = work.attempts.filter { $0.isGradedWork && $0.isInClass && $0.attempt.header.lab == lab }
         var after: StoredWork = work
-        let regraded: [MemberAttempt] = try sort(
-            work.attempts.filter { $0.isGradedWork && $0.isInClass && $0.attempt.header.lab == edition.lab.id }, before,
-            answerGrades: &after.answerGrades)
+        var regraded = try sort(attempts, before, answerGrades: &after.answerGrades, holding: [:])
+        let losses = try limitedLosses(from: work, to: after.replacing(regraded), of: regraded)
+        if !losses.isEmpty {
+            after = work
+            regraded = try sort(attempts, before, answerGrades: &after.answerGrades, holding: losses)
+        }
         gains = try classes.gradeChanges(of: column, reason: reason, in: classID)
         guard !regraded.isEmpty else { return }
         let byPerson: [PersonID: [MemberAttempt]] = Dictionary(grouping: regraded, by: \.person)
@@ -61,9 +65,17 @@ package struct LabRegrade {
     }
 
     /// Fills the lists, and returns the moving attempts as they would be afterwards. `answerGrades` follow their answers.
+    ///
+    /// - Parameter losses: By learner, why none of their attempts moves.
     private mutating func sort(
-        _ attempts: [MemberAttempt], _ grades: ClassGrades, answerGrades: inout [AnswerGrade.Key: AnswerGrade]
+        _ attempts: [MemberAttempt], _ grades: ClassGrades, answerGrades: inout [AnswerGrade.Key: AnswerGrade],
+        holding losses: [PersonID: String]
     ) throws -> [MemberAttempt] {
+        unreplayed = []
+        moving = []
+        staying = []
+        moved = []
+        stayed = []
         let current: [RegradeEntry] = try classes.regradeEntries(of: lab, in: classID).filter { $0.logic == logic }
         let entries = Dictionary(uniqueKeysWithValues: current.map { ($0.attempt, $0) })
         let column = schedule.column(of: lab)
@@ -90,7 +102,7 @@ package struct LabRegrade {
                                 "It also counts in another class. In the new edition it would have \(points) points."))
                 } else if let reason = try loss(
                     from: old, to: new, grade: byPerson[old.person] ?? nil,
-                    answerGrades: [answerGrades, movedGrades.compactMapValues(\.self)])
+                    answerGrades: [answerGrades, movedGrades.compactMapValues(\.self)]) ?? losses[old.person]
                 {
                     staying.append(UnmovedAttempt(work: old, reason: reason))
                 } else {
@@ -132,12 +144,36 @@ package struct LabRegrade {
                         cutoffs: cutoffs, latePercent: latePercent, ended: nil, now: time,
                         answers: (isShared ? grade?.answers ?? [] : versions).counting)
                 }
-                guard results[1].share < results[0].share - 1e-9 else { continue }
-                let texts: [String] = results.map { "\(Points.text($0.earned)) of \($0.possible)" }
-                return "It would have \(texts[1]) points instead of \(texts[0])."
+                if let reason = Self.loss(from: results[0], to: results[1]) { return reason }
             }
         }
         return nil
+    }
+
+    /// The learners who would lose only under `StepCaps`, which depend on all of their attempts.
+    private func limitedLosses(from old: StoredWork, to new: StoredWork, of regraded: [MemberAttempt]) throws
+        -> [PersonID: String]
+    {
+        let parts = new.parts
+        let limited = try Set(regraded.map(\.person)).filter { person in
+            try parts[person]?[lab].flatMap { try StepCaps($0, of: lab, in: schedule, rules: grader.rules) } != nil
+        }
+        var losses: [PersonID: String] = [:]
+        for time in limited.isEmpty ? [] : [now, .max] {
+            let before = try grader.unscaledGrades(for: old, in: schedule, now: time)
+            let after = try grader.unscaledGrades(for: new, in: schedule, now: time)
+            for person in limited where losses[person] == nil {
+                guard let first = before[person]?[lab]?.work, let second = after[person]?[lab]?.work else { continue }
+                losses[person] = Self.loss(from: first, to: second)
+            }
+        }
+        return losses
+    }
+
+    private static func loss(from old: LabGrade.Work, to new: LabGrade.Work) -> String? {
+        guard new.share < old.share - 1e-9 else { return nil }
+        let texts: [String] = [old, new].map { "\(Points.text($0.earned)) of \($0.possible)" }
+        return "It would have \(texts[1]) points instead of \(texts[0])."
     }
 
     /// Changes whenever the preview does.
