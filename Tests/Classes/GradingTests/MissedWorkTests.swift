@@ -1,6 +1,7 @@
 import Classroom
 import Grading
 import LabLibrary
+import SQLDatabase
 import Storage
 import StoreTestSupport
 import Testing
@@ -70,6 +71,13 @@ struct MissedWorkTests {
         try classes.changeSchedule(of: classID) { $0.assignments["t/base"]?.opens = hasOpened ? ended : ended + 1 }
         try classes.setEnded(ended, of: classID)
         #expect(try imported(["Bo,2,A,"]) == (hasOpened ? ["Bo=0"] : []))
+    }
+
+    @Test func aClassThatEndedBeforeTheUpgradeGetsNoNewZeros() throws {
+        try add("Bo")
+        try classes.setEnded(Self.tuesday - 60, of: classID)
+        try room.store.write { try $0.execute(sql: "UPDATE class SET legacy_ended = ended") }
+        #expect(try imported(["Bo,2,A,"]).isEmpty)
     }
 
     @Test func onlyAMatchedMemberWhoseOwnDateHasPassedGetsZero() throws {

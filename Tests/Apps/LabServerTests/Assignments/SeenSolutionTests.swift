@@ -46,6 +46,12 @@ struct SeenSolutionTests {
         #expect(try await !site.get(site.path("gradebook")).body.contains("limited by practice"))
     }
 
+    @Test func theMenuOffersTheDemoOnlyAfterTheHomeworkHasClosed() async throws {
+        #expect(try await lab.get().body.contains("mode=demo"))
+        try #require(try await extend().status == 303)
+        #expect(try await !lab.get().body.contains("mode=demo"))
+    }
+
     @Test func lateWorkFromBeforeThePracticeCounts() async throws {
         try await lab.insert()
         try #require(try await lab.get("?seed=5").status == 200)

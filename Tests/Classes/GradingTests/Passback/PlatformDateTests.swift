@@ -1,6 +1,8 @@
 import Classroom
 import Grading
 import LabEngine
+import LabFormat
+import LabLibrary
 import SQLDatabase
 import Storage
 import StoreTestSupport
@@ -66,6 +68,17 @@ struct PlatformDateTests {
         #expect(try opening(afterReporting: nil, due: "2026-10-15T18:00:00Z") == nil)
         try course.classes.changeSchedule(of: course.id) { $0.assignments["t/base"]?.opens = opens + 60 }
         #expect(try opening(afterReporting: text, due: "2026-10-15T18:00:00Z") == opens + 60)
+    }
+
+    @Test(arguments: [false, true])
+    func theColumnsOpeningDateSparesALearnerWhoIsDueBeforeIt(isDueEarlier: Bool) throws {
+        course.platform.state.withLock { $0.opens = "2026-10-01T18:00:00Z" }
+        try setDue("2026-10-08T18:00:00Z")
+        let now: Int64 = course.platform.now
+        let due: Int64 = now + (isDueEarlier ? 1 : 20) * 86_400
+        try course.classes.changeSchedule(of: course.id) { $0.platformDues[ada.id] = ["t/base": due] }
+        let access: LabAccess = try course.classes.access(of: ada.learner, to: "t/base", in: .bundled)
+        #expect((access.refusal(toOpen: .lab, isPractice: false, now: now) == nil) == isDueEarlier)
     }
 
     @Test func aClassFromAnEarlierReleaseOnlyNotesTheDate() throws {

@@ -74,6 +74,15 @@ struct WithdrawnScoreTests {
         #expect(try course.report.count(.kept) == 1)
     }
 
+    @Test func aGradeThatCannotBeReadIsNotCleared() throws {
+        let (course, ada) = try missed(on: .canvas)
+        course.platform.enter(90, for: "ada")
+        course.platform.setFault { $0.url.contains("/results") ? SimulatedPlatform.reply(403) : $1() }
+        try make(.excuse, for: ada, in: course)
+        #expect(course.platform.scores.count == 1)
+        #expect(try course.report.count(.kept) == 1)
+    }
+
     @Test func aZeroThatWasRemovedInCanvasHoldsBackAnotherZeroButNotPoints() throws {
         let (course, ada) = try missed(on: .canvas)
         course.platform.enter(nil, for: "ada")
