@@ -14,6 +14,11 @@ extension LabSite {
     package func backfill() throws {
         // This publishes newly added labs, and saves the first learner from waiting for the catalogue.
         let catalogue = labs.catalogue()
+        for lab in labs.savedLabs(where: { _ in true }) {
+            Logger.server.warning(
+                "A lab's file differs from the version that learners have. An instructor can load it on the dashboard.",
+                metadata: ["lab": "\(lab.id)"])
+        }
         let classes = ClassStore(labs.store)
         for classID in try classes.classesWithAllLabs() {
             // A lab whose file has errors at the moment is kept too.

@@ -57,6 +57,7 @@ package struct LabSite: Sendable {
         } else {
             ClassRoutes(services: services, labs: labs, grader: grader, jobs: jobs).add(to: router)
             PackRoutes(services: services, labs: labs, checker: packChecker, jobs: jobs).add(to: router)
+            LoadRoutes(labs: labs, checker: packChecker).add(to: router)
             LTIRoutes(authenticator: authenticator, labs: labs, keys: platformKeys).add(to: router)
         }
         router.addSandboxRoutes(services, labs: labs, drivers: drivers, workers: workers)

@@ -50,21 +50,25 @@ extension DataStore {
         try db.execute(
             sql: "INSERT INTO logic (hash, lab, texts) VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
             arguments: [header.logic, header.lab, try JSONLine.encode(texts)])
-        guard db.changesCount > 0 else { return }
+        if db.changesCount > 0 { try storeFiles(of: texts, logic: header.logic, db) }
+    }
+
+    static func storeFiles(of texts: LogicTexts, logic: String, _ db: Database) throws {
         for content in texts.files.compactMap(\.content) {
             try db.execute(
                 sql: """
                     INSERT INTO lab_file (hash, content) VALUES (:file, :content) ON CONFLICT DO NOTHING;
                     INSERT INTO logic_file (logic, file) VALUES (:logic, :file) ON CONFLICT DO NOTHING
                     """,
-                arguments: ["file": content.hash, "content": Data(content.text), "logic": header.logic])
+                arguments: ["file": content.hash, "content": Data(content.text), "logic": logic])
         }
     }
 
     static func deleteUnusedEditions(_ db: Database) throws {
         try db.execute(
             sql: """
-                DELETE FROM logic WHERE NOT EXISTS (SELECT 1 FROM attempt WHERE attempt.logic = logic.hash);
+                DELETE FROM logic
+                WHERE load_token IS NULL AND NOT EXISTS (SELECT 1 FROM attempt WHERE attempt.logic = logic.hash);
                 DELETE FROM lab_file WHERE hash NOT IN (SELECT file FROM logic_file)
                 """)
     }

@@ -111,7 +111,7 @@ def test_progress_in_a_changed_lab_is_replayed_by_a_worker(
         for line in [fill(strings), SOLUTION, ":check"]:
             learner.enter(server).type(line)
     # Force a replay: work in an edition that a server has offered counts without one.
-    sql("UPDATE logic SET is_offered = FALSE")
+    sql("UPDATE logic SET is_offered = FALSE, load_token = NULL")
     with (
         serve("--labs", new, "--memory", 400) as server,
         concurrent.futures.ThreadPoolExecutor(3) as pool,

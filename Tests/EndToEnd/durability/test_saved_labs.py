@@ -2,7 +2,7 @@
 
 import time
 
-from support.learners import LAB, LAB_TEXT, SOLUTION, Learner
+from support.learners import HOMEWORK, LAB, LAB_TEXT, SOLUTION, Learner
 from support.server import Server
 from support.visitor import Visitor
 from support.waiting import eventually
@@ -53,13 +53,31 @@ def test_a_class_gets_it_when_an_instructor_loads_it(program, serve):
 
         save(program, BROKEN)
         eventually(lambda: "saved with errors" in instructor.get(DASHBOARD), "the notice of the errors")
-        instructor.post(f"{DASHBOARD}/load/{LAB}")
-        time.sleep(RESCAN_SECONDS)
-        assert "New title" in learner.page()
+        assert "Not loaded" in instructor.post(f"{DASHBOARD}/load/{LAB}", status=422).text
+        save(program, titled("Third title").replace("db.items.countDocuments() == 1", "db.items.findOne().cuont == 1"))
+        assert "An item" in instructor.post(f"{DASHBOARD}/load/{LAB}", status=422).text
 
-    save(program, titled("Third title"))
+    for draft in (BROKEN, titled("Third title")):
+        save(program, draft)
+        with serve("--workers", 1) as server:
+            assert "New title" in learner.enter(server).page()
+
+
+def test_verify_grades_the_servers_work_after_an_edit(program, data, serve):
     with serve("--workers", 1) as server:
-        assert "Third title" in learner.enter(server).page()
+        Visitor(server.port).sign_in(server.instructor_link).post(f"{DASHBOARD}/labs/{LAB}", HOMEWORK)
+        learner = Learner("Ada").enter(server)
+        for line in (SOLUTION, ":check"):
+            learner.type(line)
+    save(program, LAB_TEXT.replace("== 1", "== 2"))
+    for options in ([], ["--labs", "labs"]):
+        assert "4 of 4 points" in program.output("verify", data, *options)
+    assert "Ada" in program.output("class", data)
+
+    # Anybody can hand in a data folder, so another file's editions count only in a trusted one.
+    (program.folder / "labs").rename(program.folder / "moved")
+    assert f"Ada, {LAB}: refused." in program.run("verify", data, "--labs", "moved").stdout
+    assert "as the server offered it" in program.output("verify", "--data-dir", data)
 
 
 def test_a_second_server_that_fails_on_the_port_loads_nothing(program, data):

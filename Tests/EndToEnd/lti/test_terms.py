@@ -72,11 +72,10 @@ def test_due_dates(world):
 
 def test_regrade(world, browser, screenshot):
     """An instructor corrects a faulty check, and the better grade reaches the platform."""
-    server = world.own_server()
     file = world.program.folder / f"labs/{LAB}.md"
+    file.parent.mkdir(parents=True)
     file.write_text(lab_text("Four items").replace(">= 1", "== 2"))
-    lesson, problems = Class(world, Moodle(), server), []
-    lesson.instructor.post(f"{lesson.instructor.path}/load/{LAB}")
+    lesson, problems = Class(world, Moodle(), world.own_server()), []
     hit = lesson.learner()
     hit.solve_steps()
     teacher, other = (browser.person(width=1366, height=768, reduced_motion="reduce") for _ in range(2))

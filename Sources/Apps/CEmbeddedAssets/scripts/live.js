@@ -93,7 +93,8 @@ live.addEventListener('click', ({ target }) => {
 // A reply is sent without leaving the page, so that other drafts and the scroll position stay.
 live.addEventListener('submit', async (event) => {
   const { target: form, submitter } = event
-  if (form.id === 'names' || form.dataset.state === 'refused') return
+  // Loading a lab runs its tests, which takes a while and must not be repeated to show their errors.
+  if (form.id === 'names' || form.classList.contains('load') || form.dataset.state === 'refused') return
   event.preventDefault()
   if (form.dataset.state === 'sending') return
   form.dataset.state = 'sending'

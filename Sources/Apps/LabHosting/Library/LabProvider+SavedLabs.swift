@@ -4,7 +4,8 @@ import LabLibrary
 /// When a server offers a lab whose file has changed. A file with errors never replaces the previous version.
 package enum LabReloading: Sendable {
     case automatic
-    /// A half-finished edit must not reach a class.
+    /// A half-finished edit must not reach a class. The store keeps what was loaded, and a new lab is loaded as it
+    /// is first found.
     case byStaff
 }
 
@@ -25,12 +26,15 @@ extension LabProvider {
         return ownFolder.listing().labIDs.filter(isWanted).compactMap(ownFolder.savedLab)
     }
 
-    /// Offers the lab as it is on disk, to all classes.
-    package func load(_ id: String) throws {
+    /// Offers the lab as it is on disk, to all classes and on all servers, unless `test` throws.
+    ///
+    /// - Returns: False if the file has errors, or was saved again during the test.
+    @discardableResult
+    package func load(_ id: String, after test: () throws -> Void = {}) throws -> Bool {
         guard let ownFolder, ownFolder.folder.hasLab(id) else {
             throw HostingError.notFound("There is no lab \"\(id)\".")
         }
-        try ownFolder.load(id)
+        return try ownFolder.load(id, after: test)
     }
 
     private var ownFolder: ParsedFolder? { parsed.folders.first { $0.folder.origin == .own } }

@@ -11,6 +11,8 @@ import SystemIO
 struct ParsedLab: Sendable {
     let edition: LabEdition
     let texts: LogicTexts
+    /// Nil unless it is the store's loaded version; see `DataStore.loadTokens`.
+    var loadToken: String?
 
     var isUnchangedOnDisk: Bool {
         ([(texts.path, texts.lab)] + texts.enhancements.map { ($0.path, $0.text) }).allSatisfy { path, text in
@@ -46,6 +48,8 @@ package final class LabProvider: Sendable {
         _ library: LabSearchPath, store: DataStore, reloading: LabReloading = .automatic,
         warn: @escaping @Sendable (String) -> Void = { _ in }
     ) {
+        var library = library
+        if reloading == .byStaff { library.offeredEditions = ClassStore(store).offeredEditions(isTrusted: true) }
         self.init(ParsedLibrary(library, store: store, reloading: reloading, warn: warn), store: store)
     }
 

@@ -44,8 +44,10 @@ final class ParsedFolder: Sendable {
     /// The data files and scripts of each lab, also of one that is not listed because a file is missing.
     private let filePaths = Mutex<[String: [String]]>([:])
     private let scan: Mutex<Scan>
-    /// The labs whose files differ from the offered version, and when that was last checked.
+    /// The labs whose files would be reloaded but have errors, and when that was last checked.
     private let waiting = Mutex<[String: ContinuousClock.Instant]>([:])
+    /// When the store was last asked what other processes have loaded.
+    private let lastPoll = Mutex(ContinuousClock.now)
     /// Whether the listing needs a new revision, even if no file has changed since.
     private let hasReplacedLab = Atomic<Bool>(false)
 
@@ -60,7 +62,7 @@ final class ParsedFolder: Sendable {
     }
 
     func listing() -> FolderListing {
-        // Another process may have loaded one of them.
+        pollLoadedLabs()
         for id in waiting.withLock({ Array($0.keys) }) { _ = try? lab(id) }
         return scan.withLock { scan in
             let revision = scan.listing.map { $0.revision + 1 } ?? 0
@@ -90,8 +92,9 @@ final class ParsedFolder: Sendable {
 
     /// The version that the server offers. `id` must be one that the folder lists.
     func lab(_ id: String) throws(PlainError) -> ParsedLab {
+        pollLoadedLabs()
         guard let known = parsed.withLock({ $0[id] }) else { return offer(try firstVersion(of: id), as: id) }
-        guard folder.diskPath != nil else { return known }
+        guard folder.diskPath != nil, reloading == .automatic else { return known }
         if let time = waiting.withLock({ $0[id] }), ContinuousClock.now - time < LabProvider.rescanInterval {
             return known
         }
@@ -100,9 +103,7 @@ final class ParsedFolder: Sendable {
             return known
         }
         do throws(PlainError) {
-            guard reloading == .byStaff else { return offer(try parse(id), as: id) }
-            wait(for: id, because: "An instructor can load it on the dashboard.")
-            return offer(try loadedVersion(of: id, known: known), as: id)
+            return offer(try parse(id), as: id)
         } catch {
             wait(for: id, because: error.message)
             return known
@@ -120,46 +121,46 @@ final class ParsedFolder: Sendable {
 
     /// Nil if the server offers the lab as it is on disk, or not at all.
     func savedLab(_ id: String) -> SavedLab? {
-        guard let offered = try? lab(id), !offered.isUnchangedOnDisk else { return nil }
+        guard let offered = try? lab(id) else { return nil }
+        guard !offered.isUnchangedOnDisk || !offered.texts.origin.isCurrent else { return nil }
         let saved = try? parse(id)
-        guard saved?.texts != offered.texts else { return nil }
+        guard saved?.texts.hasSameContent(as: offered.texts) != true else { return nil }
         let lab = offered.edition.lab
         return SavedLab(id: id, title: lab.withoutValues(lab.title), hasErrors: saved == nil)
     }
 
-    /// Does nothing if the file has errors.
-    func load(_ id: String) throws(StoreError) {
-        guard let saved = try? parse(id) else { return }
-        try store.recordLoaded(saved.texts)
-        _ = offer(saved, as: id)
+    /// See `LabProvider.load`.
+    func load(_ id: String, after test: () throws -> Void) throws -> Bool {
+        let tested = try? parse(id)
+        if let tested, try store.loadedLab(id)?.texts.hasSameContent(as: tested.texts) == true { return true }
+        try test()
+        guard let tested, tested.texts == (try? parse(id))?.texts else { return false }
+        _ = offer(try loaded.record(tested, as: id), as: id)
+        return true
     }
+
+    private var loaded: LoadedLabs { LoadedLabs(folder: folder, store: store) }
 
     private func firstVersion(of id: String) throws(PlainError) -> ParsedLab {
         reloading == .byStaff ? try loadedVersion(of: id, known: nil) : try parse(id)
     }
 
-    /// The version that the store has recorded. If it has none that can be played, the file is loaded.
     private func loadedVersion(of id: String, known: ParsedLab?) throws(PlainError) -> ParsedLab {
-        let loaded: LogicTexts?
-        do {
-            loaded = try store.loadedLab(atPath: folder.path(id + ".md"))
-        } catch {
-            if let known { return known }
-            return try parse(id)
+        try loaded.lab(id, known: known) { () throws(PlainError) in try parse(id) }
+    }
+
+    /// Takes over the versions that other processes have loaded.
+    private func pollLoadedLabs() {
+        guard reloading == .byStaff else { return }
+        let isDue = lastPoll.withLock { time in
+            guard ContinuousClock.now - time > LabProvider.rescanInterval else { return false }
+            time = .now
+            return true
         }
-        if let known, known.texts == loaded { return known }
-        // This also reads the data files that both versions have.
-        let saved = Result { () throws(PlainError) in try parse(id) }
-        if case .success(let lab) = saved, lab.texts == loaded { return lab }
-        if let texts = loaded.flatMap({ try? store.addingFiles(to: $0) }),
-            texts.files.allSatisfy({ $0.content != nil }), let edition = try? PlayableLab.edition(texts)
-        {
-            return withExtendedLifetime(saved) { ParsedLab(edition: edition, texts: texts) }
+        guard isDue, let tokens = try? store.loadTokens() else { return }
+        for (id, known) in parsed.withLock({ $0 }) where known.loadToken != tokens[id] {
+            if let lab = try? loadedVersion(of: id, known: known) { _ = offer(lab, as: id) }
         }
-        let lab = try saved.get()
-        // With a full disk, the server must still start.
-        try? store.recordLoaded(lab.texts)
-        return lab
     }
 
     private func parse(_ id: String) throws(PlainError) -> ParsedLab {

@@ -84,7 +84,7 @@ struct Serve: ParsableCommand {
         let library = try labs.searchPath(data)
         let address = ServerAddress(
             host: host, names: names.compactMap(HostName.init), publicURL: publicURL.flatMap(SiteURL.init))
-        // A server that cannot start must not migrate the store of a running one, or load its edited labs.
+        // A server that cannot start must not migrate the store of a running one.
         try port.checkIsAvailable(on: address.host)
         let store = try data.store(report: ServerLog.warning)
         store.onReopening { ServerLog.warning($0) }
@@ -96,10 +96,7 @@ struct Serve: ParsableCommand {
                 "\(error) Until then, staff can read the grades with their permanent links, or with shardlab verify.")
         }
         if address.isPublic, let warning = BuildKind.current.warning { ServerLog.warning(warning) }
-        if address.access != .owner {
-            _ = try ClassStore(store).setUp(clock: WallTime.now())
-            try? store.forgetLoadedLabs()
-        }
+        if address.access != .owner { _ = try ClassStore(store).setUp(clock: WallTime.now()) }
         let drivers: DriverPort? = try driverPort.listen()
         defer { drivers?.close() }
         let pool = workers.startWorkers(

@@ -96,6 +96,12 @@ extension ClassStore {
                 """, arguments: ["class": classID, "lab": lab, "exam": exam])
     }
 
+    /// The labs of all classes that have not ended.
+    package func assignedLabs() throws(StoreError) -> Set<String> {
+        let query = "SELECT DISTINCT lab FROM assignment WHERE class IN (SELECT id FROM class WHERE ended IS NULL)"
+        return try progress.read { try String.fetchSet($0, sql: query) }
+    }
+
     /// Adds assignments for the labs that the class has not chosen yet, unless it has ended.
     package func assign(_ assignments: [String: Assignment], to labClass: LabClass) throws(StoreError) {
         let old: Schedule = try schedule(of: labClass)

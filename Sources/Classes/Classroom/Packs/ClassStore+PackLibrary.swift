@@ -1,3 +1,4 @@
+import LabEngine
 package import LabLibrary
 import SQLDatabase
 package import Storage
@@ -12,13 +13,15 @@ extension ClassStore {
         return try? Pack(bytes: bytes, fileName: found.fileName, origin: found.origin)
     }
 
-    /// The search path extended with the packs of one class, or of all classes.
+    /// The search path extended with the packs of one class, or of all classes, and with the offered editions.
     ///
     /// A learner can submit a data folder with any packs. So unless the search path trusts the folder, its packs add no
     /// editions to labs that the search path already has.
     package func library(
         _ server: LabSearchPath, withPacksOf classID: ClassID? = nil
     ) throws(StoreError) -> LabSearchPath {
+        var server = server
+        server.offeredEditions = server.offeredEditions ?? offeredEditions(isTrusted: isTrusted(by: server))
         var (all, folders) = ([ClassPacks](), [LabsFolder]())
         let hidden: Set<String> = isTrusted(by: server) ? [] : Set(server.ids())
         for id in try classes().reversed().map(\.id) where classID == nil || id == classID {
@@ -40,6 +43,14 @@ extension ClassStore {
         return library
     }
 
+    package func offeredEditions(isTrusted: Bool) -> OfferedEditions {
+        OfferedEditions(isTrusted: isTrusted) { lab in
+            ((try? progress.offeredEditions(of: lab)) ?? []).map { logic, isLoaded in
+                OfferedEditions.Edition(isLoaded: isLoaded) { try? progress.texts(logic: logic) }
+            }
+        }
+    }
+
     /// A PostgreSQL store is always trusted, because a learner can only submit a folder.
     private func isTrusted(by server: LabSearchPath) -> Bool {
         if case .postgres = progress.location { return true }
@@ -52,6 +63,7 @@ extension ClassStore {
     /// - Parameter folders: The current versions of `packs`.
     package func library(_ server: LabSearchPath, with folders: [LabsFolder], of packs: [ClassPacks]) -> LabSearchPath {
         var library = LabSearchPath(folders: server.folders + folders)
+        library.offeredEditions = server.offeredEditions
         let classIDs: [ClassID] = packs.map(\.classID)
         library.earlierVersions = { lab in
             let versions: [Int64] = (try? retiredPacks(with: lab, in: classIDs)) ?? []

@@ -13,8 +13,10 @@ extension VerifiedFile {
 
     private var verdict: String {
         guard verification.accepted else {
-            return
-                "\(file): \(verification.unconfirmed == nil ? "refused" : "unconfirmed"). \(verification.reason ?? "")"
+            // A store's name does not say whose work it is.
+            let owner = isStored && isInClass ? "\(learner)\(verification.lab.map { ", \($0)" } ?? ""): " : ""
+            let outcome = verification.unconfirmed == nil ? "refused" : "unconfirmed"
+            return "\(file): \(owner)\(outcome). \(verification.reason ?? "")"
         }
         let steps = verification.steps ?? []
         let course = verification.course.map { $0.isEmpty ? "" : " in \($0)" } ?? ""

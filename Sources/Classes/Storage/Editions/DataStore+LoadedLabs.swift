@@ -1,26 +1,45 @@
 package import LabEngine
 import SQLDatabase
 
-/// The version of each lab file that class servers offer, so that all their processes agree while the file is edited.
+/// The version of each own lab that class servers offer, whatever has happened to its file since.
 extension DataStore {
-    /// Nil if no version of the file was recorded. Its data files have only their hashes.
-    package func loadedLab(atPath path: String) throws(StoreError) -> LogicTexts? {
+    /// By lab: a value that changes whenever a version of it is loaded.
+    package func loadTokens() throws(StoreError) -> [String: String] {
         try read { db in
-            try String.fetchOne(db, sql: "SELECT value FROM setting WHERE name = ?", arguments: ["lab \(path)"])
-                .map { try JSONLine.decode(LogicTexts.self, from: $0) }
+            var tokens: [String: String] = [:]
+            for row in try Row.fetchAll(db, sql: "SELECT lab, load_token FROM logic WHERE load_token IS NOT NULL") {
+                tokens[try row.decode(String.self, atIndex: 0)] = try row.decode(String.self, atIndex: 1)
+            }
+            return tokens
         }
     }
 
-    package func recordLoaded(_ texts: LogicTexts) throws(StoreError) {
+    /// Nil if no version of the lab was loaded. Its data files have only their hashes.
+    package func loadedLab(_ id: String) throws(StoreError) -> (texts: LogicTexts, token: String)? {
+        let query = "SELECT texts, load_token FROM logic WHERE lab = ? AND load_token IS NOT NULL"
+        return try read { db -> (texts: LogicTexts, token: String)? in
+            guard let row = try Row.fetchOne(db, sql: query, arguments: [id]) else { return nil }
+            let texts = try JSONLine.decode(LogicTexts.self, from: row.decode(String.self, atIndex: 0))
+            return (texts, try row.decode(String.self, atIndex: 1))
+        }
+    }
+
+    /// The texts replace those of their edition, so that attempts that stay in it keep a correction.
+    ///
+    /// - Returns: The new token.
+    package func recordLoaded(_ texts: LogicTexts, as id: String, logic: String) throws(StoreError) -> String {
+        let token = Token.random()
         try write { db in
             try db.execute(
-                sql: "INSERT INTO setting (name, value) VALUES (?1, ?2) ON CONFLICT (name) DO UPDATE SET value = ?2",
-                arguments: ["lab \(texts.path)", try JSONLine.encode(texts)])
+                sql: """
+                    UPDATE logic SET load_token = NULL WHERE lab = :lab AND load_token IS NOT NULL;
+                    INSERT INTO logic (hash, lab, texts, is_offered, load_token)
+                    VALUES (:logic, :lab, :texts, TRUE, :token)
+                    ON CONFLICT (hash) DO UPDATE SET texts = :texts, is_offered = TRUE, load_token = :token
+                    """,
+                arguments: ["lab": id, "logic": logic, "texts": try JSONLine.encode(texts), "token": token])
+            try Self.storeFiles(of: texts, logic: logic, db)
         }
-    }
-
-    /// Afterwards, each lab is loaded as it is on disk.
-    package func forgetLoadedLabs() throws(StoreError) {
-        try write { try $0.execute(sql: "DELETE FROM setting WHERE name LIKE 'lab %'") }
+        return token
     }
 }

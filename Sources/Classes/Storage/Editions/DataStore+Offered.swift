@@ -16,6 +16,16 @@ extension DataStore {
         }
     }
 
+    /// The hashes of a lab's offered editions.
+    package func offeredEditions(of lab: String) throws(StoreError) -> [(logic: String, isLoaded: Bool)] {
+        let query = "SELECT hash, load_token FROM logic WHERE lab = ? AND is_offered ORDER BY hash"
+        return try read { db in
+            try Row.fetchAll(db, sql: query, arguments: [lab]).map { row in
+                (try row.decode(String.self, atIndex: 0), try row.decode(String?.self, atIndex: 1) != nil)
+            }
+        }
+    }
+
     /// One attempt for each class and each edition that is neither marked nor uploaded.
     package func attemptsInUnofferedEditions() throws(StoreError) -> [(classID: ClassID, attempt: SavedAttempt)] {
         let query = """

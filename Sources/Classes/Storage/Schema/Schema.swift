@@ -37,7 +37,7 @@ enum Schema {
         Migration(name: "assigned labs and exams", sql: assignedLabs + "\n" + exams, backfill: keepAccessToLabs),
         Migration(name: "rosters in Unicode", sql: "", backfill: convertRosters),
         Migration(name: "opening dates from platforms", sql: platformOpenings),
-        Migration(name: "classes that have ended", sql: earlierEnds),
+        Migration(name: "classes that have ended", sql: earlierEnds + "\n" + loadedLabs),
     ]
 }
 
@@ -61,6 +61,13 @@ extension Schema {
     static let earlierEnds = """
         ALTER TABLE class ADD COLUMN legacy_ended INTEGER;
         UPDATE class SET legacy_ended = ended;
+        """
+
+    /// See `DataStore.recordLoaded`. The settings of earlier releases lasted only until a server restarted.
+    static let loadedLabs = """
+        ALTER TABLE logic ADD COLUMN load_token TEXT;
+        CREATE INDEX loaded_logic ON logic (lab, load_token) WHERE load_token IS NOT NULL;
+        DELETE FROM setting WHERE name LIKE 'lab %';
         """
 
     /// See `JournalHeader.labCase`.

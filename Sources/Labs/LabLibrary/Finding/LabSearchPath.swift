@@ -16,6 +16,8 @@ package struct LabSearchPath: Sendable {
     package let labsOption: String?
     /// Versions of uploaded packs that had a lab before they were replaced or removed. They are only used for grading.
     package var earlierVersions: @Sendable (_ lab: String) -> [LabsFolder] = { _ in [] }
+    /// Nil unless the work of a class is graded.
+    package var offeredEditions: OfferedEditions?
 
     /// Only the labs that are part of the program.
     package static let bundled = LabSearchPath(own: nil)

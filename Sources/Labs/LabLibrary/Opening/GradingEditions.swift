@@ -4,7 +4,8 @@ import LabFormat
 import Synchronization
 package import SystemIO
 
-/// The labs that submissions are graded by: the instructor's and the released ones, never those stored with an attempt.
+/// The labs that submissions are graded by: the instructor's, those that their server has offered, and the released
+/// ones. A learner's copy is never among them.
 package final class GradingEditions: Sendable {
     private struct Source {
         /// A function, so that the archive of a release is only unpacked when it is needed.
@@ -17,10 +18,15 @@ package final class GradingEditions: Sendable {
         var behaviour: Int?
     }
 
+    private enum Candidate {
+        case folder(Source)
+        case offered(OfferedEditions.Edition)
+    }
+
     /// The editions of a lab that have been read, and the sources that remain.
     private struct Search {
         var editions: [GradingEdition] = []
-        var unread: ArraySlice<Source>
+        var unread: ArraySlice<Candidate>
         /// Why the lab cannot be read from the first current source that has errors.
         var problem: PlainError?
     }
@@ -50,6 +56,7 @@ package final class GradingEditions: Sendable {
         guard !named.ids().isEmpty || !referenced.isEmpty else { throw LabsFolder.noLabs(in: folder) }
         var path = library.replacingOwn(with: named)
         path.earlierVersions = { _ in [] }
+        path.offeredEditions?.isTrusted = false
         self.library = path
         let others = referenced.isEmpty ? [] : Array(Self.sources(of: path).dropFirst())
         sources =
@@ -110,19 +117,41 @@ package final class GradingEditions: Sendable {
     /// Reads further sources until one has the wanted edition.
     private func editions(of lab: String, until isWanted: (GradingEdition) -> Bool) -> [GradingEdition] {
         // Reading may wait for the store, and a transaction must not wait for this lock meanwhile.
-        var search: Search =
-            searches.withLock { $0[lab] }
-            ?? Search(unread: (sources + library.earlierVersions(lab).map(Self.replaced))[...])
-        while !search.editions.contains(where: isWanted), let source = search.unread.popFirst() {
-            do {
-                guard let found = try read(lab, from: source) else { continue }
-                if !search.editions.contains(where: { $0.logic == found.logic }) { search.editions.append(found) }
-            } catch {
-                if source.earlier == nil { search.problem = search.problem ?? error }
+        var search: Search = searches.withLock { $0[lab] } ?? Search(unread: candidates(for: lab)[...])
+        while !search.editions.contains(where: isWanted), let candidate = search.unread.popFirst() {
+            var found: GradingEdition?
+            switch candidate {
+            case .offered(let edition): found = read(lab, offered: edition)
+            case .folder(let source):
+                do {
+                    found = try read(lab, from: source)
+                } catch {
+                    if source.earlier == nil { search.problem = search.problem ?? error }
+                }
             }
+            guard let found, !search.editions.contains(where: { $0.logic == found.logic }) else { continue }
+            search.editions.append(found)
         }
         searches.withLock { [search] in if search.unread.count < $0[lab]?.unread.count ?? .max { $0[lab] = search } }
         return search.editions
+    }
+
+    /// The loaded version comes before its file, which may be a draft.
+    private func candidates(for lab: String) -> [Candidate] {
+        let folders = (sources + library.earlierVersions(lab).map(Self.replaced)).map(Candidate.folder)
+        let offered = library.offeredEditions?.editions(lab) ?? []
+        let current = offered.filter { $0.isLoaded && library.own?.hasLab(lab) == true }
+        return current.map(Candidate.offered) + folders + offered.map(Candidate.offered)
+    }
+
+    private func read(_ lab: String, offered: OfferedEditions.Edition) -> GradingEdition? {
+        guard let texts = offered.texts(), library.offeredEditions?.counts(texts, of: lab, own: library.own) == true,
+            let edition = try? PlayableLab.edition(texts)
+        else { return nil }
+        guard offered.isLoaded, let own = library.own, own.bytes(lab + ".md") == Array(texts.lab.utf8) else {
+            return GradingEdition(edition, source: "\(lab) as the server offered it")
+        }
+        return GradingEdition(edition, source: DisplayPath.relative(own.path(lab + ".md")))
     }
 
     private func read(_ lab: String, from source: Source) throws(PlainError) -> GradingEdition? {

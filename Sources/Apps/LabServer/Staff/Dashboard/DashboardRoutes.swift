@@ -29,11 +29,6 @@ struct DashboardRoutes: Sendable {
             let live = LiveRegion(ClassAddress(labClass).path("projector"), labClass, now: WallTime.now())
             return Response.page(joining.projector(joined: joined, live: live))
         }
-        router.post("\(ClassAddress.route)/load/:topic/:name", for: .instructor) { _, context in
-            let id = context.labID ?? ""
-            try await services.query { _ in try labs.load(id) }
-            return Response.seeOther(ClassAddress(try context.membership.labClass).path())
-        }
     }
 
     /// Each read takes the store's lock separately, so that inputs can be saved in between.
@@ -43,7 +38,7 @@ struct DashboardRoutes: Sendable {
         let (membership, labClass) = (joining.membership, joining.membership.labClass)
         var address = requested
         let schedule = try classes.schedule(of: labClass)
-        let saved = SavedLabsNotice(labs: self.labs.savedLabs(where: schedule.contains), membership: membership)
+        let saved = try SavedLabsNotice(self.labs, in: schedule, for: membership, classes)
         func page(_ title: String, _ content: (LiveRegion) -> Markup) -> String {
             let live = LiveRegion(address.path, labClass, now: now)
             return ClassFrame(membership: membership, tab: .live)

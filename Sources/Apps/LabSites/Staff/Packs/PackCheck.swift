@@ -6,27 +6,31 @@ import LabFormat
 import LabLibrary
 import SystemIO
 
-/// Lints and tests a pack, as `shardlab lint` and `shardlab test` do. Its labs can crash the process.
+/// Checks an uploaded pack: its ids must be free, and its labs must pass `LabCheck`.
 struct PackCheck {
-    struct Request: Codable {
-        let fileName: String
-        let content: Data
-        let origin: LabOrigin
+    enum Request: Codable {
+        case pack(fileName: String, content: Data, origin: LabOrigin)
+        /// A lab in the server's own folder.
+        case lab(id: String)
     }
 
     private typealias Finding = PackReport.Finding
-    private static let maxExcerptLength = 200
 
     private let pack: Pack
     private let server: LabSearchPath
-    private let library: LabSearchPath
+    private let labs: LabCheck
     private var folder: LabsFolder { pack.folder }
 
-    /// - Parameter library: The server's labs, which the pack may refer to but not replace.
+    /// - Parameter library: The server's labs, which a pack may refer to but not replace.
     static func report(on request: Request, library: LabSearchPath, progress: (PackProgress) -> Void) -> PackReport {
         do {
-            let pack = try Pack(bytes: Array(request.content), fileName: request.fileName, origin: request.origin)
-            return try PackCheck(pack: pack, server: library, library: library.checking(upload: pack)).report(progress)
+            switch request {
+            case .lab(let id): return try LabCheck.report(onLab: id, library: library)
+            case .pack(let fileName, let content, let origin):
+                let pack = try Pack(bytes: Array(content), fileName: fileName, origin: origin)
+                let labs = LabCheck(folder: pack.folder, library: library.checking(upload: pack))
+                return try PackCheck(pack: pack, server: library, labs: labs).report(progress)
+            }
         } catch {
             return PackReport([Finding((error as? any UserError)?.message ?? "\(error)")])
         }
@@ -36,16 +40,11 @@ struct PackCheck {
         var report = PackReport(missingPacks + conflicts())
         (report.labs, report.courses) = (folder.ids(), folder.courseNames())
         progress(PackProgress(total: report.labs.count))
-        report.add(try LintPaths.diagnostics(of: folder, in: library).map(finding))
+        report.add(try LintPaths.diagnostics(of: folder, in: labs.library).map(labs.finding))
         if report.hasErrors { return report }
         for (done, id) in report.labs.enumerated() {
             progress(PackProgress(done: done, total: report.labs.count, file: id + ".md"))
-            let texts = try library.texts(ofLab: id, in: folder)
-            report.logics[id] = try PlayableLab.edition(texts).logic
-            for tested in try LabTests([texts], options: LabTest.Options()).run() {
-                report.tests += tested.results.count
-                report.add(findings(in: tested))
-            }
+            try labs.test(id, addingTo: &report)
         }
         return report
     }
@@ -79,51 +78,9 @@ struct PackCheck {
             found += file.enhancements.map { enhancement in
                 conflict(
                     "an enhancement `\(enhancement.id)`", in: server.file(ofEnhancement: enhancement.id)?.folder,
-                    file: relative(file.path), remedy: "Rename it, or delete it to use the existing one.")
+                    file: labs.relative(file.path), remedy: "Rename it, or delete it to use the existing one.")
             }
         }
         return found.compactMap(\.self)
-    }
-
-    private func finding(_ diagnostic: Diagnostic) -> Finding {
-        finding(
-            diagnostic.sentences, at: diagnostic.path, line: diagnostic.line, source: diagnostic.rule,
-            isError: diagnostic.severity == .error)
-    }
-
-    /// Drops duplicates, because a test may fail in several modes.
-    private func findings(in report: LabReport) -> [Finding] {
-        var seen: Set<Finding> = []
-        let found: [Finding] = report.results.compactMap { result in
-            guard let text = result.failure ?? result.warning else { return nil }
-            var step: String = result.step.map { "Step \u{201C}\($0)\u{201D}, " } ?? ""
-            if let id = result.labCase { step += "case \(id), " }
-            // A legacy edition need not pass today's tests, as long as it starts.
-            let isRequired = !folder.labOrigin.isLegacy || result.kind == .begins
-            return finding(
-                "\(step)\(result.kind.name) \u{201C}\(result.subject)\u{201D}: \(text)", at: result.path ?? report.path,
-                line: result.line, source: "test", isError: !result.passed && isRequired)
-        }
-        let untested = Finding("The lab has nothing that can be tested.", file: relative(report.path))
-        return report.results.isEmpty ? [untested] : found.filter { seen.insert($0).inserted }
-    }
-
-    private func finding(_ message: String, at path: String, line: Int, source: String, isError: Bool) -> Finding {
-        let file = relative(path)
-        var finding = Finding(message, file: file, line: line, isError: isError)
-        finding.source = source
-        let lines = (pack.files[file] ?? []).split(
-            separator: UInt8(ascii: "\n"), maxSplits: max(line, 0), omittingEmptySubsequences: false)
-        if lines.indices.contains(line - 1) {
-            let text = String(decoding: lines[line - 1].prefix(4 * Self.maxExcerptLength), as: UTF8.self)
-            finding.excerpt = String(text.trimmingCharacters(in: .whitespacesAndNewlines).prefix(Self.maxExcerptLength))
-        }
-        return finding
-    }
-
-    /// The path in the pack, as its author knows it.
-    private func relative(_ path: String) -> String {
-        let prefix = folder.path("")
-        return path.hasPrefix(prefix) ? String(path.dropFirst(prefix.count)) : path
     }
 }

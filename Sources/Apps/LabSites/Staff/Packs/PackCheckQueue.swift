@@ -7,11 +7,29 @@ package import LabLibrary
 import Storage
 import SystemIO
 
-/// How a server checks a pack.
+/// How a server checks a pack, or one of its own labs.
 enum PackChecker: Sendable {
     case worker(WorkerCommand)
     /// In this process and without limits, for packs that are trusted.
     case inProcess(LabSearchPath)
+
+    /// Blocks until the check has ended.
+    func report(onLab id: String) -> PackReport {
+        let request = PackCheck.Request.lab(id: id)
+        switch self {
+        case .inProcess(let library): return PackCheck.report(on: request, library: library) { _ in }
+        case .worker(let command):
+            let worker = WorkerClient(command)
+            let file = id + ".md"
+            switch worker.send(request, answer: { _ in worker.receive(PackCheckWorker.Message.self) }) {
+            case .answered(.report(let report)): return report
+            case .answered(.progress), .notStarted:
+                return PackReport([.init("The server could not start the check. Try again later.", file: file)])
+            case .ended(let ending):
+                return PackReport([.init(PackCheckQueue.reason(ending, at: PackProgress(file: file)), file: file)])
+            }
+        }
+    }
 }
 
 /// The background job that checks the pending packs of all classes, one at a time.
@@ -32,7 +50,7 @@ struct PackCheckQueue: Sendable {
     }
 
     private func check(_ pack: UploadedPack, under lease: Lease) throws -> PackReport {
-        let request = PackCheck.Request(
+        let request = PackCheck.Request.pack(
             fileName: pack.fileName, content: Data(try classes.content(ofPack: pack.id)), origin: pack.origin)
         switch checker {
         case .worker(let command): return try check(request, of: pack.id, with: WorkerClient(command), under: lease)
@@ -69,12 +87,13 @@ struct PackCheckQueue: Sendable {
         }
     }
 
-    private static func reason(_ ending: ChildProcess.Ending, at progress: PackProgress) -> String {
+    fileprivate static func reason(_ ending: ChildProcess.Ending, at progress: PackProgress) -> String {
         let advice = "Run `shardlab \(progress.file == nil ? "lint" : "test")` on your own machine to find the cause."
         switch ending {
         case .outOfTime:
+            let remedy = progress.total > 1 ? "the slowest labs, or split the pack into several" : "the lab"
             return "The check was stopped here because it exceeded \(ResourceLimits.maxMinutes) minutes of CPU "
-                + "time. Speed up the slowest labs, or split the pack into several."
+                + "time. Speed up \(remedy)."
         case .killed: return "The check was stopped twice, probably because the server ran out of memory. \(advice)"
         case .exited, .crashed, .outOfMemory:
             return "The check crashed: it needed more than \(ResourceLimits.maxGiB) GiB of memory, or hit a bug in "
