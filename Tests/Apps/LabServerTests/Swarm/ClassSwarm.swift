@@ -43,6 +43,7 @@ struct ClassSwarm {
             grades.append(after.gradeTexts)
             before = after
         }
+        try before.checkReplays()
         return grades
     }
 

@@ -1,5 +1,7 @@
 import Classroom
 import Foundation
+import LabHosting
+import Storage
 import StoreTestSupport
 import TestSupport
 import Testing
@@ -51,6 +53,12 @@ struct ClassSwarmTests {
             .setPlatformDue(day: 0), .launch(learner: 0, lab: 0, dueDay: nil), .setPlatformDue(day: 1), .wait(days: 2),
             .practise(learner: 0, lab: 0), .launch(learner: 0, lab: 0, dueDay: 7), .solveStep(learner: 0, lab: 0),
         ],
+        "a restart loads no draft": [
+            .launch(learner: 0, lab: 0, dueDay: nil), .launch(learner: 0, lab: 1, dueDay: nil),
+            .solveStep(learner: 0, lab: 0), .edit(lab: 0, isBroken: false), .load(lab: 0),
+            .edit(lab: 0, isBroken: true), .edit(lab: 1, isBroken: false), .restart(movesFolder: true),
+            .regrade(lab: 0),
+        ],
         "a merge keeps the earlier practice": closedHomework + [
             .joinAgain, .practise(learner: 3, lab: 0), .solveStep(learner: 0, lab: 0), .practise(learner: 0, lab: 0),
             .merge, .extend(learner: 0, lab: 0, day: 7),
@@ -81,6 +89,45 @@ struct ClassSwarmTests {
         ]
         let grades: [[String]] = try await ClassSwarm(product: .canvas).playChecking(steps.map(\.action))
         #expect(grades == steps.map { ["Learner A in term/one: \($0.grade)"] })
+    }
+
+    /// Without the limit, the attempt has all points in both editions. With it, only the written ones count.
+    @Test func aRegradeLowersNoLimitedGrade() async throws {
+        let script: [TermAction] =
+            Self.closedHomework + [
+                .practise(learner: 0, lab: 0), .extend(learner: 0, lab: 0, day: 7),
+                .write(learner: 0, lab: 0, text: "A"), .solveStep(learner: 0, lab: 0), .solveStep(learner: 0, lab: 0),
+                .gradeAnswers(learner: 0, lab: 0), .edit(lab: 0, isBroken: false), .load(lab: 0), .regrade(lab: 0),
+            ]
+        let grades: [[String]] = try await ClassSwarm(product: .canvas).playChecking(script)
+        #expect(grades.last == ["Learner A in term/one: 2 of 10"])
+    }
+
+    @Test(arguments: [Invariant.placesAgree, .fallsAreExplained, .orderDoesNotMatter, .openLabsOpen])
+    func findsAPlantedFault(violating invariant: Invariant) async {
+        let swarm = ClassSwarm(product: .canvas) { term in try Self.plantFault(violating: invariant, in: term) }
+        let script: [TermAction] = [
+            .launch(learner: 0, lab: 0, dueDay: nil), .launch(learner: 1, lab: 1, dueDay: nil),
+            .solveStep(learner: 0, lab: 0), .edit(lab: 0, isBroken: false), .excuse(learner: 1, lab: 0),
+            .excuse(learner: 1, lab: 1),
+        ]
+        #expect(await swarm.violation(in: script)?.invariant == invariant)
+    }
+
+    /// Most faults strike while the second learner is excused in the first lab only.
+    private static func plantFault(violating invariant: Invariant, in term: Term) throws {
+        let id: String = Term.labIDs[0]
+        if invariant == .openLabsOpen { try term.labs.load(id) }
+        guard let first = term.people[0], let second = term.people[1],
+            try term.schedule.overrides[second.id]?.keys.elementsEqual([id]) == true
+        else { return }
+        switch invariant {
+        case .placesAgree: term.platform.enter(90, for: Term.subjects[0])
+        case .fallsAreExplained, .orderDoesNotMatter:
+            let override = GradeOverride(share: invariant == .fallsAreExplained ? 0 : 1, reason: "Planted")
+            try term.classes.setOverride(override, of: id, for: first.id, in: term.classID)
+        default: break
+        }
     }
 
     @Test func findsAndShrinksAPlantedFault() async {

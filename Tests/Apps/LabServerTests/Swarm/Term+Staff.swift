@@ -56,7 +56,7 @@ extension Term {
             }
         case .gradeAnswers(let learner, let lab): try gradeAnswers(of: learner, in: lab)
         case .merge: return try await merge()
-        case .regrade(let lab): return try regrade(lab)
+        case .regrade(let lab): try regrade(lab)
         case .end, .reopen: return try await submit(["do": "\(action)"]) { try SettingsForm(request: $0).perform() }
         default: break
         }
@@ -105,16 +105,18 @@ extension Term {
         return cause
     }
 
-    private func regrade(_ lab: Int) throws -> Cause? {
+    /// It is no cause, because a regrade never lowers a grade.
+    private func regrade(_ lab: Int) throws {
         let id: String = Self.labIDs[lab]
         let (edition, texts) = try labs.editionWithTexts(of: id)
         let grader: ClassGrader = try labs.grader(of: labClass)
         try LabRegrade(to: edition, in: labClass, grader: grader, now: now).start()
         try RegradeReplayer(classes: classes, grader: replayer, library: labs.library).run(id, in: classID)
         let regrade = try LabRegrade(to: edition, in: labClass, grader: grader, now: now)
+        let isStale: Bool = regrade.staying.contains { $0.reason.contains("changed again") }
+        try #require(!isStale, "The replays did not find the loaded edition.")
         try regrade.confirm(texts: texts, by: instructor.id)
         try labs.markOffered(logic: edition.logic, of: id)
-        return .preview(GradeChangeTable(differences: regrade.differences).markup.source)
     }
 
     /// Returns nil if the form is refused, or is saved without a preview.

@@ -24,7 +24,8 @@ final class Term {
         /// An instructor has changed this grade on its own page.
         case entry(learner: Int, lab: Int)
         case answer(learner: Int, lab: Int)
-        case platformDate
+        /// The date of one learner, or with nil that of the columns.
+        case platformDate(learner: Int?)
     }
 
     static let labIDs: [String] = ["term/one", "term/two"]
@@ -101,11 +102,11 @@ final class Term {
         case .wait: break
         case .launch(let learner, let lab, let dueDay):
             try launch(learner, lab: lab, dueDay: dueDay)
-            return .platformDate
+            return .platformDate(learner: learner)
         case .setPlatformDue(let day):
             platform.state.withLock { $0.due = day.map(Self.platformDate) }
             try fetchColumns()
-            return .platformDate
+            return .platformDate(learner: nil)
         case .edit(let lab, let isBroken):
             savedPoints[lab] = isBroken ? nil : loadedPoints[lab] + 2
             try root.write(savedPoints[lab].map(Self.labText) ?? "---\n", to: "\(folder)/\(Self.labIDs[lab]).md")
@@ -153,9 +154,7 @@ final class Term {
         }
     }
 
-    /// A server that starts loads each file as it is, so staff restart it only without drafts.
     private func restart(movesFolder: Bool) throws {
-        guard savedPoints.elementsEqual(loadedPoints, by: { $0 == $1 }) else { return }
         if movesFolder {
             try FileManager.default.moveItem(at: root.appending(path: folder), to: root.appending(path: folder + "2"))
             folder += "2"

@@ -107,8 +107,11 @@ struct TermInvariants {
             if case .answer(cell.learner, cell.lab)? = cause { continue }
             let isDecided: Bool =
                 switch cause {
-                case .preview(let page)?: page.contains(cell.person.name) && page.contains(">\(cell.text)<")
-                case .entry(cell.learner, cell.lab)?, .platformDate?: true
+                case .preview(let page)?:
+                    page.split(separator: "<tr").contains {
+                        $0.contains(cell.person.name) && $0.contains(">\(cell.text)<")
+                    }
+                case .entry(cell.learner, cell.lab)?, .platformDate(nil)?, .platformDate(cell.learner)?: true
                 default: false
                 }
             try require(isDecided, .fallsAreExplained, cell, "had \(old.text), and no preview showed that")
@@ -165,10 +168,19 @@ struct TermInvariants {
         return abs(percent - other) < 0.011
     }
 
+    private func storedClass() throws -> StoredClass {
+        try StoredClass(grades.schedule.labClass, in: term.classes, at: .folder(""), library: term.labs.library)
+    }
+
+    /// Replays are expensive, so this is only checked at the end of a term.
+    func checkReplays() throws {
+        let batch = try storedClass().verify(with: term.replayer, by: VerifyRules()) { _ in }
+        guard let refused = batch.results.first(where: { !$0.verification.accepted }) else { return }
+        throw Violation(invariant: .placesAgree, details: "verify says: \(refused.line)")
+    }
+
     private func checkVerify() throws {
-        let stored = try StoredClass(
-            grades.schedule.labClass, in: term.classes, at: .folder(""), library: term.labs.library)
-        let reported = try stored.reportedGrades(Deadlines(), lab: nil)
+        let reported = try storedClass().reportedGrades(Deadlines(), lab: nil)
         for cell in cells {
             let grade: ReportedGrade? = reported.first { $0.person == cell.person.id && $0.grade.lab == cell.labID }?
                 .grade
