@@ -174,7 +174,8 @@ import Testing
     @Test func aQueryLoadFailsUntilThereIsAShard() {
         var bench = Self.replicaSet
         let start = "load.start({ namespace: 'saas.tickets', queries: [{ name: 'q', rate: 10, filter: {} }] })"
-        #expect(bench.run("\(start); wait('2s'); load.queries()[0].throughput + ' ' + load.errors()[0].code") == "0 70")
+        #expect(bench.run(start).contains("fails until sh.addShard"))
+        #expect(bench.run("wait('2s'); load.queries()[0].throughput + ' ' + load.errors()[0].code") == "0 70")
         #expect(bench.run("addShard('b'); wait('2s'); load.queries()[0].throughput") == "10")
     }
 

@@ -1,5 +1,6 @@
 import BSON
 import LabSandbox
+import ShardCluster
 import Testing
 
 @testable import Scenes

@@ -8,6 +8,15 @@ extension ResultFields {
         alerts.remove ok;
         alerts.status name metric over window for severity state since alerts alerts.state alerts.value under
         aggregate percentile;
+        app.figures name running uri user authSource target target.kind target.name target.hosts requests
+        answered failed pending missed lostWrites longestMs errors errors.request errors.code errors.codeName
+        errors.message errors.count errors.first errors.last byRequest byRequest.*;
+        app.list name running uri user authSource target target.kind target.name target.hosts requests failed
+        lostWrites;
+        app.rate ok;
+        app.restart ok name warning;
+        app.start ok name warning;
+        app.stop ok;
         atlas.accessList cidrBlock ipAddress comment;
         atlas.addAccessListEntry cidrBlock ipAddress comment;
         atlas.apiKeys id publicKey privateKey description roles;

@@ -68,10 +68,16 @@ extension Platform {
         }
     }
 
-    /// Judges a reply without an error, which may still have missed its document.
+    /// A reply fails its request if it has an error, or has missed its document.
     mutating func judgeRequest(_ index: Int, _ operation: Int, _ reply: BSONDocument, in cluster: Cluster)
         -> Probe.Outcome
     {
+        if let error = ProbeReply.error(in: reply) {
+            // A write error has no name on the wire.
+            let name = error.hasCode(.duplicateKey) ? "DuplicateKey" : "WriteError"
+            let named = CommandError(code: error.code, codeName: name, message: error.message)
+            return regions.probes[index].note(reply["writeErrors"] == nil ? error : named)
+        }
         let entry = regions.probes[index].operations[operation]
         guard var sent = entry.request, let request = regions.probes[index].request(of: entry) else { return .success }
         let name = request.template.namespace

@@ -28,6 +28,7 @@ package struct AppSnapshot: Sendable, Equatable {
         package let request: String
         /// Such as "Unauthorized (13)"; nil for a lost write.
         package let cause: String?
+        package let isMiss: Bool
         package let isRecent: Bool
     }
 
@@ -131,11 +132,13 @@ extension Platform {
     private func describe(_ incident: Application.Incident, of probe: Probe) -> AppSnapshot.Incident {
         let operation = probe.operations[incident.operation]
         var cause: String?
+        var isMiss = false
         if case .ended(.failure(let code), _) = operation.state {
             cause = probe.failures.first { $0.code == code }.map { code > 0 ? "\($0.name) (\(code))" : $0.name }
+            isMiss = code == CommandError.missedCode
         }
         return AppSnapshot.Incident(
-            request: probe.request(of: operation)?.name ?? "", cause: cause,
+            request: probe.request(of: operation)?.name ?? "", cause: cause, isMiss: isMiss,
             isRecent: now - incident.time < Self.recentSpan)
     }
 }

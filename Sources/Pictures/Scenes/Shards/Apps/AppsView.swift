@@ -44,8 +44,9 @@ struct AppsView: Sendable, Equatable {
         SceneTable(
             "Applications", columns: ["application", "connected to", "failed", "lost", "last error"],
             rows: all.map { app in
-                let hosts = app.target.hosts.joined(separator: ", ")
-                let target = app.isRunning && !hosts.isEmpty ? "\(app.destination) (\(hosts))" : app.destination
+                var target = app.target.hosts.joined(separator: ", ")
+                if case .replicaSet(let name, _) = app.target { target = "\(name) (\(target))" }
+                if !app.isRunning || target.isEmpty { target = app.destination }
                 return [app.name, target, "\(app.failed)", "\(app.lost)", app.lastFailure?.cause ?? ""]
             })
     }
@@ -102,7 +103,11 @@ extension AppSnapshot {
     var recentLoss: String? { lastLoss?.isRecent == true ? lossSentence : nil }
 
     fileprivate var failureSentence: String {
-        "The request \"\(lastFailure?.request ?? "")\" of \(name) fails with \(lastFailure?.cause ?? "an error")."
+        guard let lastFailure else { return "" }
+        let request = "The request \"\(lastFailure.request)\" of \(name)"
+        return lastFailure.isMiss
+            ? "\(request) does not find its document, although that exists."
+            : "\(request) fails with \(lastFailure.cause ?? "an error")."
     }
 
     fileprivate var lossSentence: String {

@@ -179,10 +179,10 @@ extension Platform {
         }
         let isWrite = regions.probes[index].operations[operation].isWrite
         let outcome: Probe.Outcome
-        if let error = ProbeReply.error(in: reply) {
-            outcome = regions.probes[index].note(error)
-        } else if regions.probes[index].application != nil {
+        if regions.probes[index].application != nil {
             outcome = judgeRequest(index, operation, reply, in: cluster)
+        } else if let error = ProbeReply.error(in: reply) {
+            outcome = regions.probes[index].note(error)
         } else {
             if !isWrite { judge(index, operation, showing: ProbeReply.number(in: reply)) }
             outcome = .success
