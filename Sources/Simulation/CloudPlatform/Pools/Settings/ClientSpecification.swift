@@ -45,7 +45,7 @@ extension Platform {
         _ name: String, _ given: Options, cluster: Cluster
     ) throws(CommandError) -> ClientSpecification {
         let uri = try given.string("uri").map { text throws(CommandError) in try DriverURI(text) }
-        if uri?.isDirect == true { throw .badValue("\(given.owner) does not support directConnection.") }
+        if uri?.isDirect == true { throw DriverURI.unsupported("directConnection") }
         let options = try Self.merged(given, uri)
         let preference = try Self.readPreference(options)
         let region = try given.region("from")

@@ -106,8 +106,12 @@ struct DriverURI: Sendable, Hashable {
         if let name = known(texts) {
             return (name, name == "w" ? Int64(text).map { .int64($0) } ?? .string(text) : .string(text))
         }
-        guard known(ignored) != nil else { throw problem("this simulator does not support the option \"\(given)\"") }
+        guard known(ignored) != nil else { throw unsupported(given) }
         return nil
+    }
+
+    static func unsupported(_ option: String) -> CommandError {
+        problem("this simulator does not support the option \"\(option)\"")
     }
 
     private static func problem(_ what: String) -> CommandError {
