@@ -6,6 +6,8 @@ package struct DataSet: Sendable {
     package static let maxDocuments = 250_000
     /// The size limit as BSON, which repeats the field names in every document.
     static let maxBytes = 128 << 20
+    /// The limit for a user's own export, both as a file and as BSON.
+    package static let maxExportBytes = 256 << 20
 
     package internal(set) var documents: [BSONDocument] = []
     /// The line on which each document starts.

@@ -55,9 +55,10 @@ struct DataSetBuilder {
         guard data.documents.count < DataSet.maxDocuments else { throw .tooManyDocuments(line: line) }
         guard document.bytes.count <= BSONLimits.documentBytes else { throw .documentTooLarge(line: line) }
         bytes += document.bytes.count
-        guard bytes <= DataSet.maxBytes else {
+        let limit = options.isExport ? DataSet.maxExportBytes : DataSet.maxBytes
+        guard bytes <= limit else {
             throw DataProblem(
-                line: line, "The documents exceed the limit of \(DataSet.maxBytes >> 20) MiB",
+                line: line, "The documents exceed the limit of \(limit >> 20) MiB",
                 "Use fewer documents or shorter field names")
         }
         data.documents.append(document)

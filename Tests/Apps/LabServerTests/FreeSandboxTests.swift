@@ -58,7 +58,8 @@ struct FreeSandboxTests {
     func noUploadsInAClass() async throws {
         let site = try Site(learner: nil, access: .personalLinks(hostNames: []))
         let ann = try await site.join("Ann")
-        let page = try await site.get("/keys", headers: ann)
+        let page = try await site.get("/keys?key=tenant&size=9GB&rehearse=%7B%20tenant:%201%20%7D", headers: ann)
+        #expect(!page.body.contains("Rehears"))
         #expect(page.body.contains("Open in the sandbox"))
         #expect(!page.body.contains(KeysRoutes.uploadPath))
         #expect(!site.site.router().rules.keys.contains { $0.path == KeysRoutes.uploadPath })

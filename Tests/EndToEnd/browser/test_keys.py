@@ -50,6 +50,27 @@ def test_upload_compare_and_open_the_sandbox(learner, tmp_path, has_scripts):
     page.get_by_text("The query asked all 4 shards").first.wait_for()
 
 
+@pytest.mark.slow
+def test_rehearse_and_continue_in_the_sandbox(learner, assert_accessible):
+    person = learner()
+    page = person.page
+    person.open("/keys")
+    page.get_by_role("link", name="{ tenant: 1 }", exact=True).click()
+    page.get_by_label("Size", exact=True).fill("20 GB")
+    page.get_by_label("Number of shards").fill("3")
+    page.get_by_role("button", name="Rehearse").click()
+    page.get_by_text("The largest jumbo chunks begin at { tenant: ").wait_for()
+    page.get_by_label("Moment of the rehearsal").fill("0")
+    assert page.locator("#rehearsal figure:visible figcaption b").inner_text() == "Balancer"
+    assert_accessible(person, "rehearsal")
+
+    page.get_by_role("link", name="Continue in the sandbox").click()
+    page.wait_for_url("**/sandbox?*")
+    person.press("Run line 1")
+    person.type("cluster.shards().map(shard => Math.round(shard.bytes / 2 ** 30)).sort().join()")
+    page.get_by_text("6,6,8").first.wait_for()
+
+
 def test_an_upload_expires(browser, site, tmp_path):
     Visitor(site.port).post("/name", {"name": "Ann"})
     person = browser.person(site.address)

@@ -1,6 +1,8 @@
 """The verdicts, indexes and commands of `shardlab keys`."""
 
+import collections
 import datetime
+import itertools
 import json
 
 import pytest
@@ -219,3 +221,68 @@ def test_odd_names_stay_text_in_commands(program, export):
     output = program.output("shell", "--load", file, "--script", "-", input="\n".join([*key["commands"], check]))
     assert "collectionsharded" in output
     assert "first: true" in output
+
+
+@pytest.mark.slow
+def test_proposes_a_key_that_a_compound_unique_index_allows(program, export):
+    counts = collections.defaultdict(itertools.count)
+    file = export([order | {"number": next(counts[order["tenant"]])} for order in orders()])
+    first = program.json("keys", file, "--unique", "tenant,number")["keys"][0]
+    assert (first["key"], first["verdict"]) == ({"tenant": 1, "number": "hashed"}, "notRuledOut")
+
+
+@pytest.mark.slow
+def test_without_options_it_names_a_frequent_value_and_recommends_nothing(program, export):
+    output = program.output("keys", export())
+    assert "41 % of the documents have tenant 0. If your queries" in output
+    assert "shardCollection" not in output
+
+
+@pytest.mark.slow
+def test_nothing_is_repeated_for_several_queries(program, export):
+    output = program.output("keys", export(), "--key", SOUND, *['--query={ tenant: "$$doc.tenant" }'] * 3)
+    assert output.count("createIndex") == output.count("are spread") == 1
+
+
+@pytest.mark.slow
+def test_reads_an_export_beyond_the_limit_of_a_lab(program, export):
+    file = export([{"n": n, "text": "x" * 2**20} for n in range(130)])
+    assert program.json("keys", file, "--key=n")["documents"] == 130
+
+
+def test_a_rehearsal_compares_the_balancer_with_resharding(program, export):
+    options = ["--key=tenant", "--size=20GB", "--shards=3", "--copy-speed=200", "--query", TENANT, "--rehearse"]
+    rehearsal = program.json("keys", export(), *options)["rehearsal"]
+    balancer, resharding = rehearsal["balancer"], rehearsal["resharding"]
+    for method in (balancer, resharding):
+        sizes = [shard["bytes"] / 2**30 for shard in method["shards"]]
+        assert sum(sizes) == pytest.approx(20)
+        assert max(sizes) == pytest.approx(0.41 * 20, rel=0.03)
+        assert not method["even"]
+        assert method["jumboBytes"] / 2**30 == pytest.approx(max(sizes), rel=0.03)
+        assert method["queries"][0]["p95MeanwhileMs"] > 0
+    # Each of about 100 migrations copies for 0.6 s, and takes another 1.5 s.
+    assert balancer["seconds"] == pytest.approx(210, rel=0.2)
+    assert resharding["shards"][0]["peakDiskBytes"] > balancer["shards"][0]["peakDiskBytes"] > 20 * 2**30
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("count", "options", "message"),
+    [
+        (3000, "--size=9GB", "exactly one --key"),
+        (3000, "--key=tenant", "Give it in --size"),
+        (3000, "--key=tenant --size=1kB", "Give the size of the whole collection"),
+        (1999, "--key=tenant --size=9GB", "Export at least 2,000 documents."),
+        (3000, "--key=tags --size=9GB", "Choose another"),
+        (3000, "--key=tenant --size=9GB --shards=21", "at most 20 shards"),
+        (3000, "--key=tenant --size=9GB --rate=0", "from 1 to 1,000,000"),
+        (3000, "--key=tenant --size=9GB --copy-speed=fast", "from 1 to 10,000"),
+        (3000, "--key=tenant --size=90TB", "at least 79 MB/s"),
+        (3000, "--key=tenant --size=9GB --unique=tenant", "unique indexes"),
+    ],
+)
+def test_a_rehearsal_says_what_to_correct(program, export, count, options, message):
+    result = program.run("keys", export(orders()[:count]), "--rehearse", *options.split())
+    assert (result.returncode, result.stdout) == (2, "")
+    assert message in result.stderr

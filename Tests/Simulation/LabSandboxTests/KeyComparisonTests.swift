@@ -104,6 +104,13 @@ import Testing
         #expect(key.unchecked.contains { $0.kind == .splitting } == isUnknown)
     }
 
+    @Test(arguments: [
+        ("1GB", #"{"user":1,"n":1}"#, 1), ("900GB", #"{"user":1,"n":1}"#, 4), ("900GB", #"{"user":1}"#, 1),
+    ])
+    func aValueThatCanBeSplitSpreadsWithTheSize(size: String, key: String, shards: Int) throws {
+        #expect(try compare(key, query: #"{"user":"$$doc.user"}"#, size: size).keys[0].queries[0].shards == shards)
+    }
+
     @Test func theLargestTenantNeedsMoreChunks() throws {
         let pipeline = #"[{"$sort":{"n":1}},{"$match":{"tenant":"$$doc.tenant"}}]"#
         let routing = try compare(#"{"tenant":1,"n":1}"#, query: pipeline).keys[0].queries[0]

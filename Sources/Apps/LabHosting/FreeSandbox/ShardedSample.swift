@@ -5,12 +5,15 @@ package import LabEngine
 import LabSandbox
 import QueryLanguage
 import ShardCluster
+import Wording
 
 /// A free sandbox with an export spread by a key. Its name encodes all of this, so nothing else has to be stored.
 package struct ShardedSample: Sendable {
     private let upload: String
     private let options: String
     private var question: KeyQuestion
+    /// How long the balancer took, if the sandbox continues a rehearsal.
+    private var rehearsedMinutes: Int?
 
     private static let prefix: String = "data-"
     /// The name is part of an index key in the store.
@@ -22,12 +25,33 @@ package struct ShardedSample: Sendable {
     /// These mark the parts of the name that are not queries.
     private static let uniqueMark: String = "unique="
     private static let orderMark: String = "order="
+    private static let rehearsalMark: String = "rehearsal="
 
     /// Queries that do not fit into the name are left out.
     package static func startingPoint(upload: String, options: String, key: String, question: KeyQuestion)
         -> StartingPoint?
     {
-        let marked = question.unique.map { uniqueMark + $0 } + (question.order.map { [orderMark + $0] } ?? [])
+        startingPoint(upload: upload, options: options, key: key, question: question, marked: [])
+    }
+
+    /// A sandbox with the weighted collection and the settings of a rehearsal.
+    package static func startingPoint(
+        upload: String, options: String, question: KeyQuestion, after rehearsal: Rehearsal
+    )
+        -> StartingPoint?
+    {
+        let plan = rehearsal.plan
+        let minutes = Int(rehearsal.outcomes[0].seconds / 60) + 1
+        let settings = "\(rehearsalMark)\(plan.sizeBytes)B,\(plan.shards),\(plan.copySpeed),\(plan.rate),\(minutes)"
+        let key = BSONValue.document(plan.key).shellLiteral
+        return startingPoint(upload: upload, options: options, key: key, question: question, marked: [settings])
+    }
+
+    private static func startingPoint(
+        upload: String, options: String, key: String, question: KeyQuestion, marked settings: [String]
+    ) -> StartingPoint? {
+        let marked =
+            settings + question.unique.map { uniqueMark + $0 } + (question.order.map { [orderMark + $0] } ?? [])
         return (0...question.queries.count).reversed().lazy.compactMap { count in
             let parts = [upload, options, key] + marked + question.queries.prefix(count)
             return StartingPoint.named(prefix + Data(parts.joined(separator: "\0").utf8).base64EncodedString())
@@ -50,6 +74,14 @@ package struct ShardedSample: Sendable {
                 question.unique.append(String(part.trimmingPrefix(Self.uniqueMark)))
             } else if part.hasPrefix(Self.orderMark) {
                 question.order = String(part.trimmingPrefix(Self.orderMark))
+            } else if part.hasPrefix(Self.rehearsalMark) {
+                let settings = part.trimmingPrefix(Self.rehearsalMark).split(separator: ",").map(String.init)
+                guard settings.count == 5, let minutes = UInt16(settings[4]) else { return nil }
+                question.size = settings[0]
+                question.shards = settings[1]
+                question.copySpeed = settings[2]
+                question.rate = settings[3]
+                rehearsedMinutes = Int(minutes)
             } else {
                 question.queries.append(part)
             }
@@ -59,7 +91,9 @@ package struct ShardedSample: Sendable {
     func edition(on host: LabHost) throws(HostingError) -> LabEdition {
         let file: DataFile
         let comparison: KeyComparison
-        do { file = try UploadedSample.file(upload, options: options, on: host) } catch {
+        guard rehearsedMinutes == nil || host.addsLearners else { throw .notFound("A class server has no rehearsals.") }
+        let sizeBytes = question.size.flatMap { Figure.bytes(parsing: $0) }
+        do { file = try UploadedSample.file(upload, options: options, sizeBytes: sizeBytes, on: host) } catch {
             throw .notFound(error.message + ".")
         }
         do { comparison = try question.answer(on: file) } catch {
@@ -67,6 +101,15 @@ package struct ShardedSample: Sendable {
         }
         let report = comparison.keys[0]
         if let reason = report.refused { throw .notFound(reason) }
+        if let rehearsedMinutes {
+            let plan: RehearsalPlan
+            do {
+                plan = try RehearsalPlan(report, of: comparison, on: file, for: question, sizePlace: "the form")
+            } catch {
+                throw .notFound(error.message)
+            }
+            return try StartingPoint(plan, balancingMinutes: rehearsedMinutes).edition(loading: file)
+        }
         let collection = "db.getCollection(\"\(file.collection)\")"
         let calls = comparison.advice.trials.map(\.calls)
         let finds = (calls.isEmpty ? [".find()"] : calls).map { collection + $0 }

@@ -9,8 +9,10 @@ package struct UploadedSample: Sendable {
     private let folder: URL
     private let ownerFile: URL
 
-    private static let bundled: Result<DataFile, DataProblem> = Result { () throws(DataProblem) in
-        try DataFile(name: SampleInvoices.name, bytes: SampleInvoices.bytes(count: 10_000))
+    private static let bundled: Result<DataFile, DataProblem> = Result { () throws(DataProblem) in try invoices() }
+
+    private static func invoices(sizeBytes: Int64? = nil) throws(DataProblem) -> DataFile {
+        try DataFile(name: SampleInvoices.name, bytes: SampleInvoices.bytes(count: 10_000), sizeBytes: sizeBytes)
     }
 
     package init(in store: DataStore) {
@@ -55,12 +57,14 @@ package struct UploadedSample: Sendable {
     }
 
     /// Parses the file, so call it only in a worker.
-    package static func file(_ id: String, options: String, on host: LabHost) throws(DataProblem) -> DataFile {
-        guard !id.isEmpty else { return try bundled.get() }
+    package static func file(_ id: String, options: String, sizeBytes: Int64? = nil, on host: LabHost)
+        throws(DataProblem) -> DataFile
+    {
+        guard !id.isEmpty else { return try sizeBytes == nil ? bundled.get() : invoices(sizeBytes: sizeBytes) }
         let upload = UploadedSample(in: host.store)
         guard host.addsLearners, upload.id == id,
-            let data = try? Data(contentsOf: upload.folder.appending(path: id))
+            let data = try? Data(contentsOf: upload.folder.appending(path: id), options: .mappedIfSafe)
         else { throw DataProblem("This file is no longer stored", "Upload it again") }
-        return try DataFile(name: name(of: id), bytes: Array(data), options: options)
+        return try DataFile(name: name(of: id), bytes: Array(data), options: options, sizeBytes: sizeBytes)
     }
 }

@@ -31,13 +31,16 @@ package struct KeysText {
     package init(_ comparison: KeyComparison) { self.comparison = comparison }
 
     package var legend: [(term: String, meaning: String)] {
-        [
+        let (typical, chunks) =
+            comparison.options.sizeBytes == nil
+            ? ("for a typical value", "up to 90 chunks") : ("on average over the documents", "chunks of 128 MB")
+        return [
             ("Verdict", "a sample can rule a key out, but cannot prove it good."),
             ("Largest value", "the documents with the most frequent key, which can never be split."),
             ("Hottest chunk", "its share of the inserts at one time. Above 25 %, its shard is hot."),
             (
                 "Query",
-                "how many of \(counted(comparison.options.shards, "shard")) it asks for a typical value, and in parentheses for the most frequent one. This assumes up to 90 chunks, spread at random."
+                "how many of \(counted(comparison.options.shards, "shard")) it asks \(typical), and in parentheses for the most frequent value. This assumes \(chunks), spread at random."
             ),
         ]
     }
@@ -111,12 +114,17 @@ package struct KeysText {
 
     /// What is known besides weaknesses and open questions.
     package func facts(of key: KeyReport) -> [String] {
-        key.queries.enumerated().compactMap { index, query -> String? in
-            guard !query.isScattered, query.shardsForLargest > query.shards, let value = query.frequentValue else {
-                return nil
-            }
-            return "The documents of \(value) are spread, so no shard has to hold them all. "
-                + "But query \(index + 1) asks \(query.shardsForLargest) shards for them, instead of \(query.shards)."
+        var spread: [(value: String, effects: [String])] = []
+        for (index, query) in key.queries.enumerated() where !query.isScattered && query.shardsForLargest > query.shards
+        {
+            guard let value = query.frequentValue else { continue }
+            let place = spread.firstIndex { $0.value == value } ?? spread.count
+            if place == spread.count { spread.append((value, [])) }
+            spread[place].effects.append("\(query.shardsForLargest) instead of \(query.shards) for query \(index + 1)")
+        }
+        return spread.map {
+            "The documents of \($0.value) are spread, so no shard has to hold them all. "
+                + "But more shards are asked for them: \(listed($0.effects))."
         }
     }
 
@@ -128,7 +136,7 @@ package struct KeysText {
             "Check the collection's name, and run the commands in its database with mongosh. Read the reply of analyzeShardKey before you shard."
         ]
             + covered.map {
-                "You can leave out \(BSONValue.document($0).shellLiteral), because the key's index begins with it."
+                "\(BSONValue.document($0).shellLiteral) is not created, because the key's index begins with it."
             }
     }
 
@@ -158,7 +166,7 @@ package struct KeysText {
             parts.append(
                 [surface.paint("Indexes, tried on the file with typical values", .bold)] + indexes.lines(on: surface))
         }
-        if let key = comparison.preferred { parts.append(commands(for: key, on: surface)) }
+        parts.append(commands(on: surface))
         let ending = [
             "To learn more, see the steps of: shardlab run \(KeyWeakness.lab)",
             "The file must be a fair sample, such as a random 1 %:",
@@ -179,18 +187,24 @@ package struct KeysText {
         return lines + surface.wrapped(facts(of: key), mark: "    ")
     }
 
-    private func commands(for key: KeyReport, on surface: Surface) -> [String] {
-        guard key.verdict != .ruledOut else {
+    /// The report recommends no key, so it has commands only for one that the user has chosen.
+    private func commands(on surface: Surface) -> [String] {
+        let possible = comparison.keys.filter { $0.verdict != .ruledOut }
+        guard let key = possible.first else {
             return surface.wrapped(["There are no commands, because every key is ruled out. Try another with --key."])
         }
-        let notes = commandNotes(for: key) + ["This key is not a recommendation. Select another with --key."]
+        guard possible.count == 1, !comparison.options.keys.isEmpty else {
+            return surface.wrapped([
+                "Select one key with --key to get its commands, and add --rehearse to play its migration."
+            ])
+        }
         let lines = comparison.commands(for: key).map { "  " + $0 }
-        return [surface.paint("Commands for \(key.text)", .bold)] + lines + surface.wrapped(notes)
+        return [surface.paint("Commands for \(key.text)", .bold)] + lines + surface.wrapped(commandNotes(for: key))
     }
 }
 
 extension Surface {
-    fileprivate func wrapped(_ texts: [String], mark: String = "") -> [String] {
+    func wrapped(_ texts: [String], mark: String = "") -> [String] {
         texts.flatMap {
             TextWrapping.wrap(
                 TerminalText.cleanLine($0), width: min(width, 100), first: mark, rest: "".padded(to: mark.count))

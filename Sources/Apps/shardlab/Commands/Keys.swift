@@ -46,26 +46,55 @@ struct Keys: ParsableCommand {
     @Option(help: "The number of shards to plan for.")
     var shards: Int = KeyComparison.Options().shards
 
+    @Flag(help: "Play the migration for one --key at --size, with the balancer and with resharding.")
+    var rehearse = false
+
+    @Option(help: "With --rehearse: how often each query runs per second. (default: \(RehearsalPlan.defaultRate))")
+    var rate: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "With --rehearse: how fast a shard receives data. (default: \(RehearsalPlan.defaultCopySpeed))",
+            valueName: "MB/s"))
+    var copySpeed: String?
+
     @OptionGroup var reading: DataFileOptions
 
     @Flag(help: "Print JSON.")
     var json = false
 
+    func validate() throws {
+        guard rehearse || rate == nil && copySpeed == nil else {
+            throw ValidationError("--rate and --copy-speed require --rehearse.")
+        }
+        guard !rehearse || key.count == 1 else { throw ValidationError("--rehearse requires exactly one --key.") }
+    }
+
     func run() throws {
         let data = try reading.file(at: file)
         let question = KeyQuestion(
-            keys: key, queries: query, unique: unique, order: order, size: size, shards: String(shards))
+            keys: key, queries: query, unique: unique, order: order, size: size, shards: String(shards), rate: rate,
+            copySpeed: copySpeed)
         var comparison: KeyComparison
-        do {
+        var rehearsal: Rehearsal?
+        do throws(CommandError) {
             comparison = try question.answer(on: data)
+            if rehearse {
+                rehearsal = try Rehearsal(
+                    RehearsalPlan(comparison.keys[0], of: comparison, on: data, for: question, sizePlace: "--size"))
+            }
         } catch {
             throw PlainError(TerminalText.cleanLine(error.message))
         }
         if let types = data.data.guessedTypes {
             comparison.notes.insert(DataFileOptions.text(of: types, in: data.name), at: 0)
         }
-        guard !json else { return try Console.print(ExtendedJSON.relaxed(.document(comparison.document))) }
-        try Console.print(
-            KeysText(comparison).lines(file: data.name, on: TerminalFacts.now().tableSurface(isPlain: false)))
+        guard !json else {
+            return try Console.print(
+                ExtendedJSON.relaxed(.document(comparison.document.setting("rehearsal", rehearsal?.json))))
+        }
+        let surface = TerminalFacts.now().tableSurface(isPlain: false)
+        let figures = rehearsal.map { [""] + RehearsalText($0).lines(on: surface) } ?? []
+        try Console.print(KeysText(comparison).lines(file: data.name, on: surface) + figures)
     }
 }

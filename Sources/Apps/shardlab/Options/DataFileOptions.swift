@@ -2,7 +2,6 @@ import ArgumentParser
 import DataFiles
 import Foundation
 import LabEngine
-import LabFormat
 import LabSandbox
 import LabTerminal
 import LabViews
@@ -21,7 +20,7 @@ struct DataFileOptions: ParsableArguments {
         let data: Data?
         do {
             let handle = path == "-" ? FileHandle.standardInput : try FileHandle(forReadingFrom: URL(filePath: path))
-            data = try handle.read(upToCount: AttachedFile.maxBytes + 1)
+            data = try handle.read(upToCount: DataSet.maxExportBytes + 1)
         } catch {
             let reason = FileManager.default.fileExists(atPath: path) ? "it is not a readable file" : "no such file"
             throw PlainError("Cannot read \(path): \(reason).")

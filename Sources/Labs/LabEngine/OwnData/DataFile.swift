@@ -24,11 +24,11 @@ package struct DataFile: Sendable {
     package static let exportCommand: String =
         #"mongoexport --uri URI --collection NAME --query '{"$sampleRate": 0.01}' --out sample.json"#
     package static let tooLarge: DataProblem = .tooLarge(
-        "The file is larger than the limit of \(AttachedFile.maxBytes >> 20) MiB")
+        "The file is larger than the limit of \(DataSet.maxExportBytes >> 20) MiB")
 
     /// - Parameter options: Further keys of an entry of `data`, such as `dates: day-first`.
     package init(name: String, bytes: [UInt8], options: String = "", sizeBytes: Int64? = nil) throws(DataProblem) {
-        guard bytes.count <= AttachedFile.maxBytes else { throw Self.tooLarge }
+        guard bytes.count <= DataSet.maxExportBytes else { throw Self.tooLarge }
         self.name = name
         let suffix = name.lowercased().split(separator: ".").last { $0 != "gz" } ?? ""
         let content = try FileContent.export(Self.decompressed(bytes), suffix: String(suffix))
@@ -54,7 +54,7 @@ package struct DataFile: Sendable {
 
     private static func decompressed(_ bytes: [UInt8]) throws(DataProblem) -> [UInt8] {
         guard bytes.starts(with: Gzip.signature) else { return bytes }
-        do { return try Gzip.decompress(bytes, maxBytes: AttachedFile.maxBytes) } catch {
+        do { return try Gzip.decompress(bytes, maxBytes: DataSet.maxExportBytes) } catch {
             guard case .damaged(let offset) = error else {
                 throw DataProblem(tooLarge.message + " after decompression", tooLarge.remedy)
             }

@@ -14,10 +14,13 @@ package struct KeyQuestion: Sendable {
     package var order: String?
     package var size: String?
     package var shards: String?
+    /// Only a rehearsal has these.
+    package var rate: String?
+    package var copySpeed: String?
 
     package init(
         keys: [String] = [], queries: [String] = [], unique: [String] = [], order: String? = nil, size: String? = nil,
-        shards: String? = nil
+        shards: String? = nil, rate: String? = nil, copySpeed: String? = nil
     ) {
         self.keys = keys
         self.queries = queries
@@ -25,6 +28,8 @@ package struct KeyQuestion: Sendable {
         self.order = order
         self.size = size
         self.shards = shards
+        self.rate = rate
+        self.copySpeed = copySpeed
     }
 
     package func answer(on file: DataFile, addsProposals: Bool = false) throws(CommandError) -> KeyComparison {

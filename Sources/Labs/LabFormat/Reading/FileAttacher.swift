@@ -67,7 +67,8 @@ struct FileAttacher {
         guard count <= Self.maxFiles, bytes <= Self.maxTotalBytes else { return named }
         let file = read(named.path)
         count += 1
-        bytes += file.content?.text.count ?? 0
+        // A user's own export has its own limit.
+        if file.content?.exportFormat == nil { bytes += file.content?.text.count ?? 0 }
         if count > Self.maxFiles || bytes > Self.maxTotalBytes {
             let limit = count > Self.maxFiles ? "\(Self.maxFiles)" : "\(Self.maxTotalBytes >> 20) MiB of"
             findings.report(

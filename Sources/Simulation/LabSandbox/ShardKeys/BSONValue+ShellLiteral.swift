@@ -22,7 +22,7 @@ extension BSONValue {
     }
 
     /// The start of the value, for a message.
-    var excerpt: String {
+    package var excerpt: String {
         let text: String =
             switch self {
             case .string, .document, .array: shellLiteral

@@ -17,7 +17,7 @@ package struct KeyComparison: Sendable {
         /// The fields of each unique index.
         package var unique: [[String]] = []
         package var order: String?
-        private(set) var sizeBytes: Int64?
+        package private(set) var sizeBytes: Int64?
         package private(set) var shards: Int = 4
         /// The collection in the printed commands, and its database unless that is the current one.
         package var collection: String = "sample"
@@ -91,6 +91,7 @@ package struct KeyComparison: Sendable {
         }
         let proposes = options.keys.isEmpty || options.addsProposals
         let proposed = proposes ? sample.proposals(for: options.unique + queries.map(\.fields)) : []
+        if proposes, queries.isEmpty { sample.noteFrequentValues() }
         let rest = try proposed.filter { !options.keys.contains($0) }.map(report)
         keys = try options.keys.map(report) + rest.sorted { $0.isPreferred(to: $1) }
         advice = try IndexAdvice(for: queries.map(\.example), on: sample)
@@ -101,15 +102,27 @@ package struct KeyComparison: Sendable {
         notes = sample.notes
     }
 
-    /// The first of the keys with the fewest objections; nil if MongoDB would refuse them all.
-    package var preferred: KeyReport? { keys.filter { $0.refused == nil }.min { $0.isPreferred(to: $1) } }
+    /// The indexes that the queries need besides the key's own, followed by that.
+    package func indexes(for key: KeyReport) -> [BSONDocument] {
+        let pattern = key.pattern.document
+        return (advice.indexes.filter { !pattern.starts(with: $0, by: ==) } + [pattern]).filter { $0 != ["_id": 1] }
+    }
+
+    /// The start of each query, as an entry of `queries` for `load.start`.
+    package func loadQueries(rate: Int) throws(CommandError) -> [BSONValue] {
+        try options.queries.enumerated().map { index, query throws(CommandError) in
+            var entry: BSONDocument = ["name": .string("Query \(index + 1)"), "rate": .integer(rate)]
+            entry.append(fieldsOf: try SampleFind(startOf: Pipeline(query.array ?? [["$match": query]])).fields)
+            return .document(entry)
+        }
+    }
 
     /// Lines for mongosh that create the indexes, confirm the key and shard the collection, unless it is ruled out.
     package func commands(for key: KeyReport) -> [String] {
         guard key.verdict != .ruledOut else { return [] }
         let database = options.database.map { ".getSiblingDB(\(BSONValue.string($0).shellLiteral))" } ?? ""
         let collection = "db\(database).getCollection(\(BSONValue.string(options.collection).shellLiteral))"
-        let indexes = (advice.indexes + [key.pattern.document]).distinct.filter { $0 != ["_id": 1] }.map {
+        let indexes = indexes(for: key).map {
             "\(collection).createIndex(\($0.orderedLiteral)\(options.uniqueKeys.contains($0) ? ", { unique: true }" : ""))"
         }
         let pattern = key.pattern.document.orderedLiteral

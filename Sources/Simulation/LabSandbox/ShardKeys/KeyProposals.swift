@@ -1,5 +1,6 @@
 import BSON
 import ShardCluster
+import Wording
 
 extension KeySample {
     static let maxProposals: Int = 8
@@ -29,10 +30,35 @@ extension KeySample {
             }
             return (0..<4).flatMap { round in lists.compactMap { $0.dropFirst(round).first } }
         }
-        var candidates = Array(keys(startingWith: fields).prefix(Self.maxProposals - 1))
+        var candidates = Array((keysWithinUniqueIndexes + keys(startingWith: fields)).prefix(Self.maxProposals - 1))
         if let order, usable.contains(where: { $0.name == order }) { candidates.append([order: 1]) }
         candidates += [[unique: "hashed"]] + keys(startingWith: Array(others.prefix(3)))
         return Array(candidates.distinct.prefix(Self.maxProposals))
+    }
+
+    /// MongoDB accepts only a prefix of a unique index. The whole index can always be split, and hashing its last field
+    /// spreads a counter.
+    private var keysWithinUniqueIndexes: [BSONDocument] {
+        options.unique.filter { $0.count > 1 }.map { fields in
+            BSONDocument(fields.map { ($0, $0 == fields.last ? "hashed" : 1) })
+        }.filter { (try? ShardKeyPattern($0)) != nil }
+    }
+
+    /// Points out fields such as a tenant, in which one of many values is far more frequent than the others.
+    func noteFrequentValues() {
+        let skewed = survey.filter {
+            $0.arrays == 0 && $0.ranged.count >= 10 && 5 * $0.ranged.frequency($0.ranged.mostFrequent) > $0.values.count
+        }
+        for column in skewed.prefix(3).compactMap({ try? column($0.name) }) {
+            let ranking = column.ranged
+            let count = ranking.frequency(ranking.mostFrequent)
+            let value = column.values[ranking.first(ranking.mostFrequent)]
+            guard value.type != .null, count >= KeyReport.minOccurrences else { continue }
+            note(
+                "\(Figure.percent(Double(count) / Double(documents.count))) of the documents have \(column.name) "
+                    + "\(value.excerpt). If your queries filter on \(column.name), add them, so that keys with it are compared."
+            )
+        }
     }
 }
 

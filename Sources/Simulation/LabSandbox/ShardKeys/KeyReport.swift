@@ -51,7 +51,7 @@ package struct KeyReport: Sendable {
         let columns = try key.keys.map(sample.column)
         let chunks = SampleChunks(pattern, columns: columns, of: sample)
         bounds = chunks.bounds
-        for query in queries { self.queries.append(try query.routing(by: pattern, bounds: bounds)) }
+        for query in queries { self.queries.append(try query.routing(in: chunks, bounds: bounds)) }
         if let column = columns.first(where: { $0.arrays > 0 }) {
             refused =
                 "A shard key cannot contain an array, and \(column.name) has one in \(counted(column.arrays, "document"))."
@@ -77,6 +77,7 @@ package struct KeyReport: Sendable {
                 key.refused == nil ? 0 : 1, key.verdict == .ruledOut ? 1 : 0,
                 key.unchecked.count { $0.kind == .changes },
                 key.weaknesses.count { $0.kind != .scatterGather }, key.weaknesses.count,
+                key.queries.count { $0.kind == .all },
                 key.unchecked.count { $0.remedy != .size },
             ]
         }

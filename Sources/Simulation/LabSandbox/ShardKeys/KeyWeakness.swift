@@ -88,9 +88,13 @@ extension KeyReport {
                 "Query \(index + 1) asks "
                 + (query.shards == shards ? "every shard" : "\(query.shards) of \(shards) shards")
             let reason =
-                query.kind == .all
-                ? "it does not limit \(first.name) to " + (first.hashed ? "single values" : "a value or a range")
-                : "it typically needs \(Figure.percent(query.typical)) of the chunks"
+                if query.kind == .all {
+                    "it does not limit \(first.name) to " + (first.hashed ? "single values" : "a value or a range")
+                } else if let share = query.severalShardsShare {
+                    "at this size it needs several chunks for \(Figure.percent(share)) of the documents"
+                } else {
+                    "it typically needs \(Figure.percent(query.typical)) of the chunks"
+                }
             add(.scatterGather, summary, "\(summary), because \(reason).")
         }
     }

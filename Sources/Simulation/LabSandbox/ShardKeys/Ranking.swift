@@ -52,6 +52,8 @@ struct Ranking {
 
     func frequency(_ rank: Int) -> Int { starts[rank + 1] - starts[rank] }
 
+    func documents(in ranks: Range<Int>) -> Int { starts[ranks.upperBound] - starts[ranks.lowerBound] }
+
     /// The position of the first document with a value.
     func first(_ rank: Int) -> Int { sorted[starts[rank]] }
 

@@ -58,9 +58,32 @@ struct SampleChunks {
 
     /// The bounds of the chunks, from MinKey to MaxKey.
     var bounds: [KeyBound] {
-        let inner = starts.dropFirst().map { position in
-            KeyBound(BSONDocument(columns.enumerated().map { ($1.name, pattern.routed($1.values[position], at: $0)) }))
+        [pattern.globalMin] + starts.dropFirst().map(bound) + [pattern.globalMax]
+    }
+
+    /// How many chunks of 128 MB a range of keys fills in a collection of this size.
+    func fullChunks(in range: KeyRange, sizeBytes: Int64) -> Int {
+        let ranks = rank(from: range.low)..<rank(from: range.high)
+        let documents = ranking.documents(in: ranks)
+        // The document that a query takes its values from stands only for itself.
+        let share = Double(max(documents - 1, 0)) / Double(ranking.ranks.count)
+        let chunks = Int((share * Double(sizeBytes) / Double(KeyReport.chunkBytes)).rounded(.up))
+        // If the keys repeat, the sample has most of them, and none can be split.
+        return 2 * ranks.count > documents ? chunks : min(chunks, ranks.count)
+    }
+
+    /// The first rank whose key is not below this one.
+    private func rank(from key: KeyString) -> Int {
+        var ranks = 0..<ranking.count
+        while !ranks.isEmpty {
+            let middle = ranks.lowerBound + ranks.count / 2
+            let isBelow = bound(at: ranking.first(middle)).key < key
+            ranks = isBelow ? middle + 1..<ranks.upperBound : ranks.lowerBound..<middle
         }
-        return [pattern.globalMin] + inner + [pattern.globalMax]
+        return ranks.lowerBound
+    }
+
+    private func bound(at position: Int) -> KeyBound {
+        KeyBound(BSONDocument(columns.enumerated().map { ($1.name, pattern.routed($1.values[position], at: $0)) }))
     }
 }

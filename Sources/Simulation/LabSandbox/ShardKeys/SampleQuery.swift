@@ -17,13 +17,16 @@ package struct QueryRouting: Sendable {
     /// The number of shards that it asks for those two values.
     package let shards: Int
     package let shardsForLargest: Int
+    /// With the collection's size, `shards` is the mean over the documents, and this share of them asks several.
+    package let severalShardsShare: Double?
     /// Whether it typically asks most shards.
     package let isScattered: Bool
 }
 
 /// A filter or a pipeline, whose `$$doc` values come from the sample.
 struct SampleQuery {
-    private typealias Route = (kind: QueryRouting.Kind, chunks: Int)
+    /// `chunks` are those of the sample, and `fullChunks` those of the whole collection if its size is known.
+    private typealias Route = (kind: QueryRouting.Kind, chunks: Int, fullChunks: Int?)
 
     /// The fields that it filters on.
     private(set) var fields: [String] = []
@@ -38,6 +41,7 @@ struct SampleQuery {
     private var usable: Int = 0
 
     private static let triedValues: Int = 15
+    private static let triedDocuments: Int = 40
     private static let maxValueBytes: Int = 1_024
 
     init(_ query: BSONValue, on sample: KeySample) throws(CommandError) {
@@ -74,8 +78,8 @@ struct SampleQuery {
         try chooseExample()
     }
 
-    func routing(by pattern: ShardKeyPattern, bounds: [KeyBound]) throws(CommandError) -> QueryRouting {
-        let source = sources.first { $0.name == pattern.fields[0].name } ?? sources.first
+    func routing(in chunks: SampleChunks, bounds: [KeyBound]) throws(CommandError) -> QueryRouting {
+        let source = sources.first { $0.name == chunks.pattern.fields[0].name } ?? sources.first
         var frequent = usable
         if let ranking = source?.ranged {
             // Null sorts first, and may stand for documents that lack the field.
@@ -84,19 +88,29 @@ struct SampleQuery {
                 ranks.max { ranking.frequency($0) < ranking.frequency($1) }.flatMap { newest($0, in: ranking) }
                 ?? usable
         }
-        var routes = try (positions(of: source) + [frequent]).map { position throws(CommandError) in
-            route(try Matcher(find(at: position).filter), by: pattern, bounds: bounds)
+        func route(at position: Int) throws(CommandError) -> Route {
+            self.route(try Matcher(find(at: position).filter), in: chunks, bounds: bounds)
         }
-        let busiest = routes.removeLast()
+        let routes = try positions(of: source).map(route)
+        let busiest = try route(at: frequent)
         let typical = routes.sorted { $0.chunks < $1.chunks }[(routes.count - 1) / 2]
         let total = Double(bounds.count - 1)
-        let asked = shards(for: typical)
+        var asked = Int(shards(for: typical).rounded())
         // Even the narrowest range can cross the border between two chunks.
-        let asksMost = typical.chunks > 2 && 2 * asked > sample.options.shards
+        var isWide = typical.chunks > 2
+        var severalShardsShare: Double?
+        if typical.fullChunks != nil {
+            let counts = try positionsByDocument(of: source).map(route).map(shards)
+            asked = Int((counts.reduce(0, +) / Double(counts.count)).rounded())
+            severalShardsShare = Double(counts.count { $0 > 1 }) / Double(counts.count)
+            isWide = true
+        }
+        let asksMost = isWide && 2 * asked > sample.options.shards
         return QueryRouting(
             kind: typical.kind, typical: Double(typical.chunks) / total, mostFrequent: Double(busiest.chunks) / total,
             frequentValue: source.map { "\($0.name) \($0.values[frequent].excerpt)" }, shards: asked,
-            shardsForLargest: shards(for: busiest), isScattered: typical.kind == .all || asksMost)
+            shardsForLargest: Int(shards(for: busiest).rounded()), severalShardsShare: severalShardsShare,
+            isScattered: typical.kind == .all || asksMost)
     }
 
     /// Takes a value of median frequency, if possible from a document that also meets the other conditions.
@@ -130,6 +144,13 @@ struct SampleQuery {
         return found.isEmpty ? [usable] : found
     }
 
+    /// Documents from the lowest value to the highest, among which a value occurs as often as in the sample.
+    private func positionsByDocument(of source: SampleColumn?) -> [Int] {
+        let sorted = source?.ranged.sorted ?? []
+        let found = sorted.indices.spaced(Self.triedDocuments).map { sorted[$0] }.filter(hasValues)
+        return found.isEmpty ? [usable] : found
+    }
+
     private func newest(_ rank: Int, in ranking: Ranking) -> Int? {
         ranking.positions(rank).suffix(100).last(where: hasValues)
     }
@@ -148,28 +169,35 @@ struct SampleQuery {
         return try SampleFind(startOf: Pipeline(filled.firstValue?.array ?? []))
     }
 
-    private func route(_ matcher: Matcher, by pattern: ShardKeyPattern, bounds: [KeyBound]) -> Route {
-        let ranges = KeyRange.merged(pattern.ranges(targetedBy: matcher) ?? [.all])
+    private func route(_ matcher: Matcher, in all: SampleChunks, bounds: [KeyBound]) -> Route {
+        let ranges = KeyRange.merged(all.pattern.ranges(targetedBy: matcher) ?? [.all])
         func covers(_ low: BSONValue, _ high: BSONValue) -> Bool {
             ranges.contains { $0.low < KeyString(low).afterPrefix && $0.high > KeyString(high) }
         }
         // A regular expression without a fixed prefix is limited only to strings.
-        if covers(.minKey, .maxKey) || covers("", "\u{10FFFF}") { return (.all, bounds.count - 1) }
+        if covers(.minKey, .maxKey) || covers("", "\u{10FFFF}") { return (.all, bounds.count - 1, nil) }
         let chunks = zip(bounds, bounds.dropFirst()).count { low, high in
             ranges.contains { $0.low < high.key && low.key < $0.high }
         }
         let isPoint = ranges.count == 1 && ranges[0] == .prefix(ranges[0].low)
-        return (isPoint ? .one : .range, max(chunks, 1))
+        // A long list of values is estimated well enough by the chunks that it touches.
+        let sizeBytes = ranges.count <= SampleChunks.maxCount ? sample.options.sizeBytes : nil
+        let full = sizeBytes.map { size in ranges.reduce(0) { $0 + all.fullChunks(in: $1, sizeBytes: size) } }
+        let least = min(chunks, ranges.count)
+        return (isPoint ? .one : .range, max(chunks, 1), full.map { max($0, least, 1) })
     }
 
     /// The expected number of shards, if each chunk is on a random one.
-    private func shards(for route: Route) -> Int {
-        guard route.kind != .all else { return sample.options.shards }
+    private func shards(for route: Route) -> Double {
         let count = Double(sample.options.shards)
-        let spared = (0..<route.chunks).reduce(count) { left, _ in left - left / count }
+        guard route.kind != .all else { return count }
+        // Further chunks make no difference.
+        let chunks = min(route.fullChunks ?? route.chunks, 10 * sample.options.shards)
+        let spared = (1..<chunks).reduce(count - 1) { left, _ in left - left / count }
+        guard route.fullChunks == nil else { return count - spared }
         // A large cluster has more chunks than the sample, and a range takes at least its share of the shards.
         let share = count * Double(route.chunks - 1) / Double(SampleChunks.maxCount - 1)
-        return Int(max(count - spared, share).rounded())
+        return max(count - spared, share)
     }
 
     private static func fields(of filter: BSONDocument) -> [String] {

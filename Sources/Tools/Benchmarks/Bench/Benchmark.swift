@@ -30,7 +30,7 @@ package struct Benchmark: Sendable {
         .version,
         .replayOverview,
         .replaySetup, .replayExecute, .verify, .regrade, .copying, .insert, .insertMajority, .dataFile, .find,
-        .findMajority, .findScale, .curious, .queries, .queryPrices, .keys,
+        .findMajority, .findScale, .curious, .queries, .queryPrices, .keys, .rehearsal,
         .fork, .documents,
         .balancerRound,
         .elasticDay, .swarm, .elasticSwarm,

@@ -24,6 +24,30 @@ extension Benchmark {
                 conditions: Conditions.with("CPU time for 100,000 documents, divided by that for 10,000")),
         ]
     }
+
+    /// `shardlab keys --rehearse` as a whole process.
+    static let rehearsal = Benchmark(name: "rehearsal") { () throws -> [BenchResult] in
+        let file = FileManager.default.temporaryDirectory.appending(path: "shardlab-bench-\(UUID().uuidString).json")
+        defer { try? FileManager.default.removeItem(at: file) }
+        try Data(SampleInvoices.bytes(count: 50_000)).write(to: file)
+        let options =
+            ["--rehearse", "--key", #"{"tenant":1,"number":"hashed"}"#]
+            + SampleInvoices.question.queries.flatMap { ["--query", $0] }
+        let cases: [(name: String, size: String, factor: Double)] = [
+            ("rehearsal", "900GB", 1), ("rehearsal-9tb", "9TB", 10),
+        ]
+        return try cases.flatMap { name, size, factor -> [BenchResult] in
+            let cost = try KeysBench(file: file).run(options + ["--size", size])
+            let work =
+                "both methods for \(size) from 50,000 documents, under two queries, CPU time of the whole process"
+            return [
+                .time(name, seconds: cost.seconds, wanted: 5 * factor, conditions: Conditions.with(work)),
+                BenchResult(
+                    name: name + "-memory", value: cost.bytes, unit: "B", better: .lower, wanted: 500e6 * factor,
+                    conditions: Conditions.with("peak resident memory of that process")),
+            ]
+        }
+    }
 }
 
 private struct KeysBench {
@@ -46,22 +70,28 @@ private struct KeysBench {
         let options = Self.keys.flatMap { ["--key", $0] } + Self.queries.flatMap { ["--query", $0] }
         var sizes: [Double] = []
         let rounds = try Rounds(.median, peers: peers) {
-            let process = try ChildProcess(
-                .task, executable: "/proc/self/exe", arguments: ["keys", file.path, "--order", "created"] + options)
-            _ = try? FileHandle(fileDescriptor: process.socket, closeOnDealloc: true).readToEnd()
-            var status: Int32 = 0
-            var usage = rusage()
-            guard wait4(process.id, &status, 0, &usage) > 0, status == 0 else {
-                throw PlainError("shardlab keys failed during the benchmark.", kind: .bug)
-            }
-            let times = [usage.ru_utime, usage.ru_stime].map { (time: timeval) -> Double in
-                let fraction = Double(time.tv_usec) / 1e6
-                return Double(time.tv_sec) + fraction
-            }
-            sizes.append(Double(usage.ru_maxrss) * 1_024)
-            return times.reduce(0, +)
+            let cost = try run(options)
+            sizes.append(cost.bytes)
+            return cost.seconds
         }
         return (rounds.own, sizes.sorted()[sizes.count / 2], rounds.peers)
+    }
+
+    /// The CPU time and the peak memory of one process.
+    func run(_ options: [String]) throws -> (seconds: Double, bytes: Double) {
+        let process = try ChildProcess(
+            .task, executable: "/proc/self/exe", arguments: ["keys", file.path, "--order", "created"] + options)
+        _ = try? FileHandle(fileDescriptor: process.socket, closeOnDealloc: true).readToEnd()
+        var status: Int32 = 0
+        var usage = rusage()
+        guard wait4(process.id, &status, 0, &usage) > 0, status == 0 else {
+            throw PlainError("shardlab keys failed during the benchmark.", kind: .bug)
+        }
+        let times = [usage.ru_utime, usage.ru_stime].map { (time: timeval) -> Double in
+            let fraction = Double(time.tv_usec) / 1e6
+            return Double(time.tv_sec) + fraction
+        }
+        return (times.reduce(0, +), Double(usage.ru_maxrss) * 1_024)
     }
 
     var peer: PythonPeer {

@@ -236,6 +236,12 @@ struct JSONOutput: Sendable {
             "unchecked":
                 "open questions: `id` (`splitting`, `inserts`, `queries`, `acceptance` or `changes`), `message`, and the `option` that settles it, or null for a larger sample",
             "commands": "the lines for mongosh; none for a key that is ruled out",
+            "rehearsal": """
+            beside `keys`, with `--rehearse`: `key`, `copySpeed`, `rate`, `rangeBytes`, `balancer` and `resharding`. \
+            The last two have `seconds`, `even`, `shards` (`name`, `bytes`, `peakDiskBytes`), `jumboBytes`, \
+            `jumboChunks` (`min`, `max`, `bytes`) and `queries` (`p95BeforeMs`, `p95MeanwhileMs`, `p95AfterMs`, \
+            `minThroughput`). `resharding` also has `numInitialChunks`
+            """,
         ])
 
     private static let storeCopy = JSONOutput(

@@ -10,6 +10,8 @@ struct KeysForm: Sendable {
     let question: KeyQuestion
     /// The row whose details are shown.
     let shown: Int?
+    /// The key whose migration is played.
+    let rehearsed: String?
     private let pairs: [(name: String, value: String)]
 
     static let optionsLabel: String = "How to read the file"
@@ -18,7 +20,7 @@ struct KeysForm: Sendable {
     static let labels: [UncheckedQuestion.Remedy: String] = [
         .size: sizeLabel, .order: orderLabel, .query: queryLabel, .read: optionsLabel,
     ]
-    private static let sizeLabel: String = "Full collection size"
+    static let sizeLabel: String = "Full collection size"
     private static let orderLabel: String = "Order of arrival"
     private static let queryLabel: String = "Add a query"
 
@@ -27,10 +29,12 @@ struct KeysForm: Sendable {
         upload = fields["data"] ?? ""
         options = fields.message("read")
         shown = fields.number("show")
-        pairs = fields.pairs.filter { $0.name != "show" }
+        pairs = fields.pairs.filter { $0.name != "show" && $0.name != "rehearse" }
+        rehearsed = texts("rehearse").first
         let typed = KeyQuestion(
             keys: texts("key"), queries: texts("query"), unique: texts("unique"), order: texts("order").first,
-            size: texts("size").first, shards: texts("shards").first)
+            size: texts("size").first, shards: texts("shards").first, rate: texts("rate").first,
+            copySpeed: texts("speed").first)
         question = pairs.isEmpty ? SampleInvoices.question : typed
     }
 
@@ -65,6 +69,29 @@ struct KeysForm: Sendable {
               \(field("Try another key", "key", hint: #"{ field: 1, other: "hashed" }"#))
               \(if: !upload.isEmpty, field(Self.optionsLabel + " (optional)", "read", options, hint: "dates: day-first, missing: [NA]"))
               <button class="main">Compare</button>
+            </form>
+            """
+    }
+
+    /// The settings of a rehearsal, with the rest of the question in hidden fields.
+    func rehearsalMarkup(for key: KeyReport) -> Markup {
+        let kept: KeyValuePairs<String, [String]> = [
+            "data": [upload], "read": [options], "order": [question.order ?? ""], "key": question.keys,
+            "query": question.queries, "unique": question.unique, "rehearse": [key.text],
+        ]
+        let hidden = kept.flatMap { name, values in
+            values.map { value -> Markup in "<input type=\"hidden\" name=\"\(name)\" value=\"\(value)\">" }
+        }
+        return """
+            <form id="rehearse" class="card" action="\(url: KeysRoutes.path)#comparison" autocomplete="off">
+              <h2>Rehearse the migration <span class="dim">to the selected key, from one shard</span></h2>
+              \(hidden)
+              \(field("Size", "size", question.size, hint: "e.g. 500 GB"))
+              \(field("Number of shards", "shards", question.shards, hint: "\(KeyComparison.Options().shards)"))
+              \(field("Copying, MB/s", "speed", question.copySpeed, hint: "\(RehearsalPlan.defaultCopySpeed)"))
+              \(field("Each query, req/s", "rate", question.rate, hint: "\(RehearsalPlan.defaultRate)"))
+              <button class="main">Rehearse</button>
+              <p class="dim" role="status"></p>
             </form>
             """
     }

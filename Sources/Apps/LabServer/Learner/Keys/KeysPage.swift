@@ -1,3 +1,4 @@
+import DataFiles
 import LabEngine
 import LabFormat
 import LabHosting
@@ -5,12 +6,14 @@ import LabMarkup
 import LabSandbox
 import LabTerminal
 import LabViews
+import Scenes
 
 /// A form beside a table of shard keys, and the details of one of them.
 struct KeysPage: Sendable {
     let form: KeysForm
     let visitor: Visitor
     var comparison: KeyComparison?
+    var rehearsal: RehearsalView?
     var warnings: [String] = []
     var problem: String?
     /// The id of the upload that the server has.
@@ -36,7 +39,7 @@ struct KeysPage: Sendable {
             """
     }
 
-    func markup() -> String {
+    func markup(layout: SceneLayout) -> String {
         let notes = (warnings + (comparison?.notes ?? [])).map { note -> Markup in "<li>\(note)</li>" }
         return SiteFrame.page(
             Self.title, visitor: visitor, style: "keys", banner: visitor.learnerView?.banner,
@@ -52,6 +55,7 @@ struct KeysPage: Sendable {
             </div>
             <div class="keys-results" id="comparison">
               \(problem.map { "<p class=\"notice\" role=\"alert\">\($0)</p>" })
+              \(rehearsal?.markup(for: form, layout: layout))
               \(if: !notes.isEmpty, "<ul class=\"keys-notes\" role=\"list\">\(notes)</ul>")
               \(comparison.map(results))
               <details class="dim">
@@ -75,7 +79,7 @@ struct KeysPage: Sendable {
         let upload: Markup = """
             <form method="post" action="\(url: KeysRoutes.uploadPath)" enctype="multipart/form-data" id="upload">
               <label>Your own export, as CSV, JSON or BSON
-                <input type="file" name="file" required data-max-bytes="\(AttachedFile.maxBytes)" data-refusal="\(KeysRoutes.tooLarge)">
+                <input type="file" name="file" required data-max-bytes="\(DataSet.maxExportBytes)" data-refusal="\(KeysRoutes.tooLarge)">
               </label>
               <button class="small">Upload</button>
               <p class="dim" role="status">It stays on this computer, for a day.</p>
@@ -95,7 +99,8 @@ struct KeysPage: Sendable {
         let text = KeysText(comparison)
         // The sample opens with a key that looks sound and is not.
         let trap = comparison.keys.firstIndex { form.upload.isEmpty && $0.weaknesses.first?.kind == .hotChunk }
-        let wanted = form.shown ?? form.question.keys.indices.last ?? trap ?? 0
+        let rehearsed = comparison.keys.firstIndex { $0.text == form.rehearsed }
+        let wanted = rehearsed ?? form.shown ?? form.question.keys.indices.last ?? trap ?? 0
         let shown = comparison.keys.indices.contains(wanted) ? wanted : 0
         let rows = comparison.keys.enumerated().map { row, key -> Markup in
             let cells = text.cells(of: key).map { cell -> Markup in
@@ -118,6 +123,7 @@ struct KeysPage: Sendable {
         return """
             <div class="card wide"><table><thead><tr>\(headings)</tr></thead><tbody>\(rows)</tbody></table></div>
             \(details(of: key, text))
+            \(if: visitor.isOwner && key.refused == nil, form.rehearsalMarkup(for: key))
             \(if: !text.indexRows.isEmpty, indexes(text))
             \(if: key.verdict != .ruledOut, commands(comparison.commands(for: key), notes: text.commandNotes(for: key)))
             <details class="dim" open><summary>What the columns mean</summary>\(legend)</details>

@@ -3,8 +3,8 @@ import Foundation
 import HTTPTypes
 import Hummingbird
 import LabEngine
-import LabFormat
 import LabHosting
+import LabSandbox
 import QueryLanguage
 import Storage
 
@@ -24,9 +24,10 @@ struct KeysRoutes: Sendable {
         router.get(Self.path, for: .signedIn) { [host = services.host] request, context in
             let visitor = try context.visitor
             let form = KeysForm(request.query)
+            let layout = request.sceneLayout
             let page = try await host.runSerially(for: visitor.person.learner) { Self.page(form, visitor, on: host) }
             return await host.render(for: visitor.person.learner) {
-                .page(page.markup(), status: page.problem == nil ? .ok : .unprocessableContent)
+                .page(page.markup(layout: layout), status: page.problem == nil ? .ok : .unprocessableContent)
             }
         }
     }
@@ -38,7 +39,7 @@ struct KeysRoutes: Sendable {
             let learner = try context.visitor.person.learner
             let form: MultipartForm
             do {
-                form = try await services.forms.upload(of: request, maxBytes: AttachedFile.maxBytes)
+                form = try await services.forms.upload(of: request, maxBytes: DataSet.maxExportBytes)
             } catch let error as SiteError where error.status == .contentTooLarge {
                 throw SiteError(error.status, Self.tooLarge)
             }
@@ -63,7 +64,16 @@ struct KeysRoutes: Sendable {
         do throws(DataProblem) {
             let file = try UploadedSample.file(form.upload, options: form.options, on: host)
             page.warnings = (file.data.warnings + [file.data.guessedTypes].compactMap(\.self)).map(text)
-            do { page.comparison = try form.question.answer(on: file, addsProposals: true) } catch {
+            do throws(CommandError) {
+                let comparison = try form.question.answer(on: file, addsProposals: true)
+                page.comparison = comparison
+                // A rehearsal takes seconds, which a class server cannot spend on a page.
+                if visitor.isOwner, let key = comparison.keys.first(where: { $0.text == form.rehearsed }) {
+                    let place = "the field \"\(KeysForm.sizeLabel)\""
+                    page.rehearsal = try RehearsalView(
+                        RehearsalPlan(key, of: comparison, on: file, for: form.question, sizePlace: place))
+                }
+            } catch {
                 page.problem = error.message
             }
         } catch {
