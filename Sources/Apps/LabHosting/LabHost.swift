@@ -30,6 +30,7 @@ package final class LabHost: Sendable {
     let cache = AttemptCache()
     let lines: BatchWriter<PendingLine>
     let drafts: BatchWriter<DraftSave>
+    let codeDrafts: BatchWriter<CodeDraft>
     let scratch: BatchWriter<(Scratch, Scratch.Change)>
     let signals: BatchWriter<(Scratch, InputSignal)>
     let inputCount = Atomic(0)
@@ -49,6 +50,9 @@ package final class LabHost: Sendable {
         computations = Computations(pool: inputs, cache: cache, memory: memory, whenStuck: whenStuck)
         lines = BatchWriter { lines in Result { () throws(StoreError) in try store.append(lines) } }
         drafts = BatchWriter(delay: .milliseconds(250)) { drafts in
+            Result { () throws(StoreError) in try store.save(drafts) }
+        }
+        codeDrafts = BatchWriter(delay: .milliseconds(250)) { drafts in
             Result { () throws(StoreError) in try store.save(drafts) }
         }
         scratch = BatchWriter { changes in
@@ -76,6 +80,10 @@ package final class LabHost: Sendable {
     package func save(_ draft: DraftSave) async throws(HostingError) {
         if draft.isLate { throw .timeIsUp }
         if let error = await drafts.save(draft) { throw .progress(error) }
+    }
+
+    package func save(_ draft: CodeDraft) async throws(HostingError) {
+        if let error = await codeDrafts.save(draft) { throw .progress(error) }
     }
 
     /// Runs a job that may take seconds, such as a replay. One learner's jobs wait for each other.

@@ -47,6 +47,7 @@ extension LabSite {
         guard access != .owner else { return }
         if case .postgres = store.location { jobs.poll(for: "server link") { [DataStore.serverLinkJob] } }
         jobs.poll(for: "passback", every: 1, due: passback.dueJobs)
+        jobs.poll(for: "unrun editors", every: 3, due: UnrunEditorJob(host: host, workers: workers).due)
         jobs.poll(for: "editions", after: 300, every: 300) { [editionAudit] in
             [Job("edition audit") { _ in try editionAudit.run() }]
         }

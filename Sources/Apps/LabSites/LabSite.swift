@@ -23,7 +23,7 @@ package struct LabSite: Sendable {
     let labs: LabProvider
     let access: SiteAccess
     let editionAudit: EditionAudit
-    private let workers: WorkerPool?
+    let workers: WorkerPool?
 
     /// - Parameters:
     ///   - workers: nil to run sandboxes in this process.

@@ -27,6 +27,7 @@ package struct ClassCopy: Sendable {
             rules.platformDue = nil
             if rules.isGraded, rules.solutions == .open { rules.solutions = rules.isExam ? .withheld : .afterClose }
             if rules.isExam { rules.withholdsWrittenPoints = true }
+            if rules.isExam, rules.checksPerStep == nil { rules.checksPerStep = Exam.defaultChecks }
             assignments[lab] = rules
         }
         for var exam in schedule.exams.values where assignments.values.contains(where: { $0.exam == exam.id }) {

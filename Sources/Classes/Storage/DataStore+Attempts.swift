@@ -26,14 +26,14 @@ extension DataStore {
                 sql: """
                     INSERT INTO attempt
                     (id, learner, course, lab, mode, seed, practice, number, options, behaviour, logic, text, began, salt,
-                        lab_case)
-                    VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                        lab_case, scoring)
+                    VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                     """,
                 arguments: [
                     id, header.learner, header.course, header.lab, header.mode,
                     header.seed.description, header.practice, header.number,
                     (header.options ?? .file).rawValue, header.behaviour, header.logic, header.text, clock, header.salt,
-                    header.labCase,
+                    header.labCase, header.scoring?.rawValue,
                 ])
             let saved = SavedAttempt(id: id, header: header, began: clock)
             try Self.store(AttemptStatus(), of: saved.id, db)
@@ -134,7 +134,8 @@ extension DataStore {
                 behaviour: try row.decode(forColumn: "behaviour"), logic: try row.decode(forColumn: "logic"),
                 text: try row.decode(forColumn: "text"), attempt: number > 1 ? number : nil,
                 options: options == OptionOrder.drawn.rawValue ? .drawn : nil, salt: try row.decode(forColumn: "salt"),
-                labCase: try row.decode(forColumn: "lab_case")),
+                labCase: try row.decode(forColumn: "lab_case"),
+                scoring: try row.decode(String?.self, forColumn: "scoring").flatMap(Scoring.init)),
             began: try row.decode(forColumn: "began"), owner: owner)
     }
 }

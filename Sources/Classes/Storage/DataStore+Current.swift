@@ -42,8 +42,9 @@ extension DataStore {
     private func starting(_ new: SessionIdentity, of lab: Lab?, after last: AttemptSummary?, in scope: AttemptScope?)
         throws(StoreError) -> SessionIdentity
     {
-        let identity = try separatedFromPractice(new)
+        var identity = try separatedFromPractice(new)
         guard scope?.origin == .exam, !identity.isPractice else { return identity }
+        identity.scoring = scope?.scoring
         var played = lab
         if played == nil, let header = last?.attempt.header, header.labCase != nil {
             played = try texts(logic: header.logic, withFiles: false)?.edition?.lab

@@ -73,6 +73,7 @@ extension DataStore {
                         pending.outcome?.deduction ?? 0,
                     ])
                 try Self.removeDraft(committedBy: pending.line, ofAttempt: pending.attempt.id, db)
+                if pending.attempt.header.scoring == .deferred { try Self.removeCodeDrafts(replacedBy: pending, db) }
                 return nil
             }
         }

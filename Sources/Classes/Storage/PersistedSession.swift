@@ -28,7 +28,7 @@ package struct PersistedSession {
     /// Handles an input. If it is interrupted or its line cannot be stored, the session is unchanged.
     package mutating func handle(_ input: Input) throws(StoreError) -> [Effect] {
         let clock: Int64 = WallTime.now()
-        if let reason = limits.refusal(of: input, now: clock) { return [.refused(Refusal(reason))] }
+        if let reason = limits.refusal(of: input, in: session, now: clock) { return [.refused(Refusal(reason))] }
         var next = session
         next.allowsSolutions = limits.allowsSolutions
         let effects = next.handle(input, clock: clock).map { effect in

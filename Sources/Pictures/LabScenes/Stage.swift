@@ -12,6 +12,8 @@ package struct Stage: Sendable {
     package private(set) var scene: any Scene
     package private(set) var focus: Focus
     package let goals: [SceneGoal]
+    /// Whether the scene's sentences are withheld, as in an exam.
+    package let hidesCaption: Bool
     /// The number of inputs in the session's journal.
     let inputCount: Int
 
@@ -43,7 +45,7 @@ package struct Stage: Sendable {
 
     /// - Parameter revealsCase: True if the person who sees the scene is not the learner, or already knows the cause.
     package init(_ session: Session, quantities: [Quantity], kind: String? = nil, revealsCase: Bool = false) {
-        let session = session.showingLastQuery
+        let session = session.forScene
         let view = View(of: session, in: session.state.sandbox, kind: kind, revealsCase: revealsCase)
         focus = view.focus
         // The next requests would give away the result of a prediction.
@@ -53,6 +55,7 @@ package struct Stage: Sendable {
         present = scene
         end = sandbox.now
         goals = view.isStepScene ? quantities.map(SceneGoal.init) : []
+        hidesCaption = session.withholdsVerdicts
         inputCount = session.journal.lines.count
         actions = session.actions.filter { $0.step == session.stepNumber }
         hiddenMethods = session.hiddenMethods
@@ -123,6 +126,7 @@ package struct Stage: Sendable {
     private func completing(_ options: RenderOptions, goals: [SceneGoal]) -> RenderOptions {
         var options = options
         options.goals = goals
+        options.hidesCaption = hidesCaption
         options.handles = handles
         options.present = present
         options.previous = previous

@@ -107,6 +107,9 @@ final class FilledStore {
             INSERT INTO draft (attempt, question, number, digest, clock, writer, sequence, text)
                 SELECT attempt.id, '1.1', 0, '', 1, '', 0, :text FROM attempt JOIN learner ON learner = learner.id
                 WHERE person = :person ON CONFLICT DO NOTHING;
+            INSERT INTO code_draft (attempt, exercise, step, inputs, clock, text)
+                SELECT attempt.id, 1, 1, 0, 1, :text FROM attempt JOIN learner ON learner = learner.id
+                WHERE person = :person ON CONFLICT DO NOTHING;
             INSERT INTO begun_lab (class, person, lab) VALUES (:class, :person, 't/begun');
             INSERT INTO practice_start (class, person, lab, started) VALUES (:class, :person, 't/base', 1);
             INSERT INTO platform_due (class, person, lab, due) VALUES (:class, :person, 't/base', 7);

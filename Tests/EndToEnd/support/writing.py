@@ -57,8 +57,8 @@ The shop is closed.
 class Exam(exam.Exam):
     """Makes the lab an exam on a server that stores its data in the folder `data`."""
 
-    def __init__(self, server: Server):
-        super().__init__(Visitor(server.port).sign_in(server.instructor_link), "shop/first")
+    def __init__(self, server: Server, *other_labs: str, **fields: object):
+        super().__init__(Visitor(server.port).sign_in(server.instructor_link), "shop/first", *other_labs, **fields)
         self.server = server
 
     def sql(self, statement: str, *arguments: object) -> list[tuple]:

@@ -19,11 +19,13 @@ export class CodeDraft {
     this.#key = `${field.id} ${learner} ${lab.pathname}${lab.search}`
     this.#step = `${attempt} ${step}`
     this.#base = field.defaultValue
-    let text = field.value
+    // In an exam, the server also has the text that has not run.
+    const isUntouched = field.value === this.#base
+    let text = isUntouched && 'saved' in field.dataset ? decodeURIComponent(field.dataset.saved) : field.value
     try {
       const stored = JSON.parse(localStorage.getItem(this.#key))
       const isCurrent = stored?.step === this.#step && stored.known.some((code) => isSameCode(code, this.#base))
-      if (isCurrent && text === this.#base) text = stored.text
+      if (isCurrent && isUntouched) text = stored.text
       else localStorage.removeItem(this.#key)
     } catch {
       // Storage is disabled.

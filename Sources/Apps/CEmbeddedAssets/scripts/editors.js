@@ -139,7 +139,8 @@ function warnOfUnsentCode(event) {
   if (data.get('do') !== 'next' && data.get('line')?.trim() !== ':next') return
   const editor = editors().find((editor) => editor !== run?.editor && fields.get(editor)?.hasUnsentCode)
   const field = editor?.querySelector('textarea')
-  if (!field || field.value === warnedCode) return
+  // In an exam, Next runs it.
+  if (!field || field.value === warnedCode || field.dataset.codeUrl) return
   event.preventDefault()
   warnedCode = field.value
   show(editor)

@@ -33,10 +33,10 @@ document.addEventListener('submit', (event) => {
   if (form.closest('#menu')) closeMenu()
   if (runsCommand(data)) answerChosenPredictions()
   if (commitsDrafts(data)) submitUnstoredAnswers()
-  queue.push({ action: form.action, data, typed, stepper, isSceneAction: form.closest('#part-menus') !== null })
+  queue.push({ form, action: form.action, data, typed, stepper, isSceneAction: form.closest('#part-menus') !== null })
   queueChanged()
   if (queue.length === 1) sendQueue()
-  else if (!stepper) setStatus('Running. Your next input is queued.')
+  else if (!stepper && !queue[0].form.matches('.autosave')) setStatus('Running. Your next input is queued.')
 })
 
 document.addEventListener('click', (event) => {
@@ -84,6 +84,7 @@ async function sendQueue() {
   while (queue.length) {
     const before = currentContext()
     const isAccepted = await send(queue[0])
+    document.dispatchEvent(new CustomEvent('input:sent', { detail: { ...queue[0], isAccepted } }))
     if (isAccepted) queue.shift()
     // The remaining inputs were meant for the page as it was.
     if (!isAccepted || currentContext() !== before) cancelQueue(queue.length - (isAccepted ? 0 : 1))
@@ -105,6 +106,10 @@ async function send({ action, data, typed, stepper, isSceneAction }) {
     const button = document.querySelector(`#${stepper} [name=line]`)
     if (!button) return true
     data.set('line', button.value)
+  }
+  if ('exam' in content.dataset && commitsDrafts(data) && !await (await import('./exam.js')).saveEditors()) {
+    setStatus('Your code is not saved yet. Try again when it is.')
+    return false
   }
   const notice = setTimeout(() => {
     document.body.classList.add('running')

@@ -16,6 +16,7 @@ import './cards.js'
 import './stage.js'
 
 if (document.getElementById('driver-port')) import('./driver-port.js')
+if (document.querySelector('[data-exam]')) import('./exam.js')
 
 // Few scenes have handles. They are hidden until their script has loaded.
 const loadHandles = () => document.querySelector('#scene .handle') && import('./handles.js')

@@ -32,7 +32,7 @@ export function copyAttributes(element, fresh) {
   for (const { name, value } of fresh.attributes) {
     if (element.getAttribute(name) === value) continue
     element.setAttribute(name, value)
-    if (name === 'value') element.value = value
+    if (name === 'value' && !element.isEdited) element.value = value
   }
 }
 

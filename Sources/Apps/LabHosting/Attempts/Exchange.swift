@@ -9,7 +9,7 @@ package struct Exchange: Sendable {
     package let number: Int
     /// The input as it was typed.
     package let text: String
-    package let effects: [Effect]
+    package private(set) var effects: [Effect]
     /// Whether this entry represents all external commands between two typed inputs.
     package let isExternal: Bool
     /// What the shell printed, unabridged.
@@ -30,6 +30,12 @@ package struct Exchange: Sendable {
 
     /// The text to display. A line of the step is listed with its text, not as `:run 2`.
     package var command: String { echo ?? text }
+
+    var withoutVerdicts: Exchange {
+        var exchange = self
+        exchange.effects = effects.compactMap(\.withoutVerdict)
+        return exchange
+    }
 
     var heldBytes: Int {
         fullOutputs.reduce(text.utf8.count) { $0 + $1.utf8.count } + effects.reduce(0) { $0 + $1.textBytes }

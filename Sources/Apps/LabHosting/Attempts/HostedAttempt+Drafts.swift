@@ -45,6 +45,34 @@ extension HostedAttempt {
         return live
     }
 
+    /// The texts of an exam's editors that have not run. This blocks.
+    package func codeDrafts(of live: LiveAttempt) throws(HostingError) -> [CodeDraft] {
+        guard let id = live.savedID, live.session.isDeferred, !live.session.step.exercises.isEmpty else { return [] }
+        do {
+            return try host.store.codeDrafts(ofAttempt: id).filter { $0.isUnrun(in: live.session) }
+        } catch {
+            throw .progress(error)
+        }
+    }
+
+    /// Check and Next judge what the editors show, unless that has an error. Nil if the stored work has changed.
+    func runCodeDrafts(before input: Input, after live: LiveAttempt, during pending: PendingInput)
+        async throws(HostingError) -> LiveAttempt?
+    {
+        guard live.session.isDeferred, input == .check || input == .next else { return live }
+        let drafts = try await host.pages.run(for: key.learner) { () throws(HostingError) -> [CodeDraft] in
+            try codeDrafts(of: live)
+        }
+        var next = live
+        for draft in drafts {
+            let session = next.session
+            guard try await compute(.input(pending), { session.runsWithoutError(draft.input) }) else { continue }
+            guard let ran = try await runAndSave(TypedInput(draft.input), of: pending, after: next) else { return nil }
+            next = ran
+        }
+        return next
+    }
+
     private func acceptedDrafts(of live: LiveAttempt) async throws(HostingError) -> [Draft] {
         guard live.session.hasWrittenQuestions else { return [] }
         return try await host.pages.run(for: key.learner) { () throws(HostingError) -> [Draft] in

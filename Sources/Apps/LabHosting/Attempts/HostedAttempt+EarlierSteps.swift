@@ -7,12 +7,14 @@ extension HostedAttempt {
     /// It is replayed when it is asked for, because keeping the sandbox of every step would take too much memory.
     package func end(ofStep number: Int?, in live: LiveAttempt) async -> LiveAttempt? {
         guard let number, (1..<live.session.stepNumber).contains(number) else { return nil }
-        if let known: LiveAttempt = live.earlierStepCache.current(), known.session.stepNumber == number { return known }
+        if let known: LiveAttempt = live.earlierStepCache.current(), known.session.stepNumber == number {
+            return known.visible(within: key.limits)
+        }
         guard !host.isOverloaded, let end = try? await rerun({ try? Self.replay(live.session, through: number) }) else {
             return nil
         }
         live.earlierStepCache.set(end)
-        return end
+        return end.visible(within: key.limits)
     }
 
     private static func replay(_ session: Session, through step: Int) throws -> LiveAttempt {

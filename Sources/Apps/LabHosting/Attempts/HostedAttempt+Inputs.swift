@@ -42,9 +42,9 @@ extension HostedAttempt {
                 let remaining: [TypedInput] = try live.remaining(of: inputs, from: pending.version)
                 guard let typed = remaining.first else { return live }
                 let isCommitting: Bool = typed.commitsDrafts && live.trial == nil
-                guard let live = isCommitting ? try await commitDrafts(after: live, during: pending) : live else {
-                    continue
-                }
+                guard let live = isCommitting ? try await commitDrafts(after: live, during: pending) : live,
+                    let live = try await runCodeDrafts(before: typed.input, after: live, during: pending)
+                else { continue }
                 if let next = try await runAndSave(typed, of: pending, after: live), remaining.count == 1 {
                     return next
                 }
@@ -62,7 +62,9 @@ extension HostedAttempt {
     ) async throws(HostingError) -> LiveAttempt? {
         let saved = live.trial == nil ? slot.state.withLock { $0.saved } : nil
         let clock: Int64 = typed.clock ?? WallTime.now()
-        if let reason = key.limits.refusal(of: typed.input, now: clock) { throw .forbidden(reason) }
+        if let reason = key.limits.refusal(of: typed.input, in: live.session, now: clock) {
+            throw .forbidden(reason)
+        }
         var (next, outcome) = try await compute(.input(pending)) {
             () throws(HostingError) -> (LiveAttempt, InputOutcome?) in
             var typed = typed

@@ -11,6 +11,7 @@ extension HostedAttempt {
         try await acquireLock()
         defer { slot.lock.release() }
         var live = try await current()
+        if isOn, live.session.isDeferred { throw .forbidden("You cannot try things on a copy in an exam.") }
         if isOn, live.trial != nil, version?.isOnCopy == false { return live }
         if live.trial != nil, let error = await save(.remove(token: live.stored.trialToken), to: key.scratch.copy) {
             throw .progress(error)

@@ -20,8 +20,13 @@ package struct HostedAttempt: Sendable {
 
     // MARK: Reading
 
-    /// The current state.
+    /// The current state, as far as the learner may see it.
     package func view() async throws(HostingError) -> View {
+        let view = try await completeView()
+        return View(live: view.live.visible(within: key.limits), running: view.running)
+    }
+
+    private func completeView() async throws(HostingError) -> View {
         if !slot.lock.tryAcquire() {
             if let view = try await viewWithoutLock() { return view }
             try await acquireLock()
@@ -49,7 +54,9 @@ package struct HostedAttempt: Sendable {
 
     /// The state that a page with this version shows, if that is in memory. Otherwise the current state.
     package func state(shownBy version: PageVersion?) async throws(HostingError) -> LiveAttempt {
-        if let live = slot.state.withLock({ $0.live }), live.pageVersion == version { return live }
+        if let live = slot.state.withLock({ $0.live }), live.pageVersion == version {
+            return live.visible(within: key.limits)
+        }
         return try await view().live
     }
 

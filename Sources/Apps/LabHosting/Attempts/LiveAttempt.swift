@@ -63,8 +63,9 @@ package struct LiveAttempt: Sendable {
     /// The copy if there is one, otherwise the learner's own workspace.
     package var shown: Workspace { trial ?? own }
 
-    /// The learner's progress in a puzzle. Nil for any other lab, and for practice, a demo or a preview.
+    /// The learner's progress in a puzzle. Nil for any other lab, and for practice, a demo, an exam or a preview.
     package var skill: Skill? {
+        guard !session.isDeferred else { return nil }
         var skill = stored.earlierSkill
         skill?.add(AttemptStatus(session.journal.lines), inCase: session.plan.labCase?.id)
         return skill
@@ -74,6 +75,17 @@ package struct LiveAttempt: Sendable {
     package func stage(kind: String?) -> Stage {
         guard let copy = trial?.session else { return Stage(session, verdicts: currentVerdicts, kind: kind) }
         return Stage(copy, quantities: copy.quantities(in: copy.state.sandbox), kind: kind)
+    }
+
+    /// What the learner may see. Before an exam is released, that has no points, and only the verdicts of its checks.
+    package func visible(within limits: InputLimits) -> LiveAttempt {
+        guard limits.withholdsVerdicts(of: session), !session.withholdsVerdicts else { return self }
+        var visible = self
+        visible.own = own.withoutVerdicts
+        visible.trial = nil
+        visible.verdicts = LazyVerdicts(visible.session.currentVerdicts)
+        visible.otherAttempts = []
+        return visible
     }
 
     /// The number that a page sends with its forms.

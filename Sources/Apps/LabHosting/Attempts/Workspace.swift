@@ -18,6 +18,12 @@ package final class Workspace: Sendable {
         self.playable = playable
     }
 
+    var withoutVerdicts: Workspace {
+        let visible = session.withoutVerdicts
+        return Workspace(
+            visible, exchanges: exchanges.map(\.withoutVerdicts), playable: visible.showsCheckedScene ? nil : playable)
+    }
+
     /// What the player offers: the incident if the step plays it, and otherwise `playable`.
     package func playable(allowsSolutions: Bool) -> Playable? {
         Playable.incident(of: session, allowsSolutions: allowsSolutions) ?? playable
@@ -25,6 +31,8 @@ package final class Workspace: Sendable {
 
     /// The deciding moment of the try that the sandbox shows, unless that is its last second.
     package var decidingMoment: DecidingMoment? {
+        // Only a try that fails may have one.
+        guard !session.withholdsVerdicts else { return nil }
         guard session.state.tries.current != nil, let moment = playable?.decidingMoment else { return nil }
         return session.state.now.inSeconds - moment.seconds >= 1 ? moment : nil
     }

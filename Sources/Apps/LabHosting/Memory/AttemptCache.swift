@@ -36,6 +36,7 @@ final class AttemptCache: Sendable {
         key.packs = []
         key.limits = InputLimits()
         key.scope?.limit = nil
+        key.scope?.scoring = nil
         return state.withLock { state in
             if let known = state.slots[key] { return known }
             if state.slots.count >= state.sweepThreshold { state.removeEmptySlots() }

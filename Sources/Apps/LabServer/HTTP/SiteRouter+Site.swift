@@ -63,6 +63,7 @@ extension SiteRouter {
             KeysRoutes(services: services).addUploads(to: self)
         }
         DraftRoutes(services: services, labs: labs).add(to: self)
+        CodeDraftRoutes(services: services, labs: labs).add(to: self)
         HomeRoutes(host: services.host, labs: labs, authenticator: authenticator).add(to: self)
         ImageRoutes(host: services.host, source: .library(labs)).add(to: self)
     }

@@ -26,6 +26,7 @@ package struct SiteWorker: Sendable {
         SandboxRoutes(services: services, labs: labs).add(to: router)
         DriverRoutes(host: host).add(to: router)
         EditionCheckRoutes(host: host, labs: labs).add(to: router)
+        UnrunEditorJob(host: host).add(to: router)
         responder = router.buildResponder()
     }
 

@@ -31,6 +31,9 @@ struct AssignmentOpening {
         if let refusal = access.refusal(toOpen: mode, isPractice: isPractice, now: WallTime.now()) {
             throw PlainError(refusal)
         }
+        if mode.counts, !isPractice, access.learnerEnrolment?.assignment.checksPerStep != nil {
+            throw PlainError("This lab is part of an exam. Open it in a browser.")
+        }
         if mode == .demo || isPractice, access.isGradedHomework, let person = try store.person(learner: learner) {
             guard try classes.startPractice(of: lab, by: person, with: access, clock: WallTime.now()) else {
                 throw PlainError(ClassStore.practiceRefusal)

@@ -64,9 +64,6 @@ package struct LabRun {
         let before = try library.course(played: course, lab: self.lab).map(guide)
         let lab = try chosenLab(before)
         let isPractice: Bool = seed != nil || caseID != nil || step != nil
-        if isStored, !isPractice, let exam = try ExamOpening(lab: lab, from: library, learner: learner, in: store) {
-            guard try exam.start(canAsk: player.isTyped) else { return .success }
-        }
         let texts = store.restoringFiles(of: try self.texts(of: lab, in: library, for: learner, store))
         let edition = try PlayableLab.edition(texts)
         try before?.checkMayPlay(edition.lab.id, mode: mode, counts: mode.counts && !isPractice)

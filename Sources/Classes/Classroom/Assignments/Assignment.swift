@@ -36,6 +36,8 @@ package struct Assignment: Sendable, Hashable, Codable {
     package var maxAttempts: Int?
     /// The time limit of the whole exam.
     package var minutes: Int?
+    /// Set in an exam with deferred scoring. One that was started before 0.15.0 has none, and is scored like homework.
+    package var checksPerStep: Int?
     package var modes = Set(Mode.allCases)
     package var hasHints = true
     package var solutions = Solutions.afterClose
@@ -120,6 +122,7 @@ extension Assignment {
     init(_ row: Row) throws {
         isGraded = try row.decode(forColumn: "is_graded")
         exam = try row.decode(forColumn: "exam")
+        checksPerStep = try row.decode(forColumn: "checks_per_step")
         part = try row.decode(forColumn: "part")
         (opens, due) = (try row.decode(forColumn: "opens"), try row.decode(forColumn: "due"))
         (closes, latePercent) = (try row.decode(forColumn: "closes"), try row.decode(forColumn: "late_percent"))
@@ -144,6 +147,7 @@ extension Assignment {
             "solutions": solutions.rawValue, "max_points": maxPoints, "platform_due": platformDue,
             "follows_platform": followsPlatform, "withholds_written_points": withholdsWrittenPoints,
             "course": course, "is_implicit": isImplicit, "platform_opens": platformOpens,
+            "checks_per_step": checksPerStep,
         ]
     }
 }

@@ -59,7 +59,9 @@ package struct Enrolment: Sendable, Hashable, Codable {
 
     package var scope: AttemptScope {
         guard role == .learner else { return AttemptScope(classID: classID, isExam: false) }
-        return AttemptScope(classID: classID, isExam: assignment.isExam, limit: limit)
+        var scope = AttemptScope(classID: classID, isExam: assignment.isExam, limit: limit)
+        scope.scoring = assignment.checksPerStep == nil ? nil : .deferred
+        return scope
     }
 
     /// Loads `startedModes`, and applies the limit on attempts. Only needed if `isLimited`.

@@ -144,7 +144,10 @@ package struct LabAccess: Sendable, Hashable, Codable {
         guard let own = learnerEnrolment else { return limits }
         limits.deadlines = [own.cutoffs.due, own.cutoffs.closes].compactMap(\.self)
         // Further answers would reveal the right ones.
-        if own.assignment.isExam, !limits.allowsSolutions { limits.end = own.cutoffs.closes }
+        if own.assignment.isExam, !limits.allowsSolutions {
+            limits.end = own.cutoffs.closes
+            limits.checksPerStep = own.assignment.checksPerStep
+        }
         return limits
     }
 

@@ -14,6 +14,8 @@ package struct Exam: Sendable, Hashable, Codable {
     /// What a learner must enter to start.
     package var startCode: JoinCode?
 
+    package static let checksRange = 0...99
+    package static let defaultChecks = 3
     package static let maxParts = 20
 
     package init(id: String, number: Int) {
@@ -41,6 +43,7 @@ package struct Exam: Sendable, Hashable, Codable {
         rules.modes = Set(rules.gradedModes(of: lab).prefix(1) + [.demo])
         rules.maxAttempts = 1
         rules.hasHints = false
+        rules.checksPerStep = Self.defaultChecks
         rules.solutions = .withheld
         rules.withholdsWrittenPoints = true
         return rules

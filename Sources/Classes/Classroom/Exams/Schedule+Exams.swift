@@ -75,6 +75,14 @@ extension Schedule {
         return sitting.started != nil && now > max(sitting.end, withheld)
     }
 
+    /// Whether a learner who has sat an exam with deferred scoring has to wait for its release to see any points.
+    package func withholdsPoints(of sitting: ExamSitting, now: Int64) -> Bool {
+        guard rules(of: sitting.exam.id)?.checksPerStep != nil, sitting.started != nil || sitting.isRetake else {
+            return false
+        }
+        return !allowsReview(of: sitting, now: now)
+    }
+
     func unusedExamNumber() -> Int {
         while true {
             let number = Int.random(in: 100_000...999_999)

@@ -1,3 +1,5 @@
+package import LabEngine
+
 /// How an attempt came to a class.
 package enum AttemptOrigin: String, Sendable {
     /// It was started in the class, or outside of any class.
@@ -17,6 +19,8 @@ package struct AttemptScope: Sendable, Hashable, Codable {
     let classID: ClassID?
     private let isExam: Bool
     package var limit: AttemptLimit?
+    /// How a new attempt in an exam is scored.
+    package var scoring: Scoring?
 
     /// - Parameter isExam: Whether to leave out the attempts that were not started under the rules of an exam.
     package init(classID: ClassID?, isExam: Bool, limit: AttemptLimit? = nil) {

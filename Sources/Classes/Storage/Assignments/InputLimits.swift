@@ -8,6 +8,8 @@ package struct InputLimits: Sendable, Hashable, Codable {
     package var allowsModelAnswers = true
     /// The playback of an incident names its case, so an exam withholds it along with the solutions.
     package var allowsIncident = true
+    /// Set while an exam with deferred scoring is not released. Until then, only a check gives a verdict.
+    package var checksPerStep: Int?
     /// The last second in which inputs are accepted.
     package var end: Int64?
     /// The learner's due and closing dates. The draft that the server has at such a time counts.
@@ -36,6 +38,14 @@ package struct InputLimits: Sendable, Hashable, Codable {
         allowsExpectedRows ? result : result.withoutExpected
     }
 
+    /// Whether the learner must only see `Session.withoutVerdicts`.
+    package func withholdsVerdicts(of session: Session) -> Bool { session.isDeferred && checksPerStep != nil }
+
+    /// Nil if checks are not limited.
+    package func checksLeft(in session: Session) -> Int? {
+        session.isDeferred ? checksPerStep.map { max($0 - session.checksInStep, 0) } : nil
+    }
+
     /// Warns that giving up caps the score. Ends with a space, or is empty if solutions are allowed.
     package var capWarning: String {
         allowsSolutions ? "" : "Another attempt cannot raise your score for this step or earlier ones. "
@@ -57,15 +67,20 @@ package struct InputLimits: Sendable, Hashable, Codable {
 
     /// The reply to a typed `:give-up`.
     package func givingUpQuestion(in session: Session) -> String {
-        "Give up this step? \(givingUpWarning(in: session)) Type :give-up yes to confirm."
+        if session.isDeferred { return "Press Next to leave this step, whether it is solved or not." }
+        return "Give up this step? \(givingUpWarning(in: session)) Type :give-up yes to confirm."
     }
 
     package func isTimeUp(now: Int64) -> Bool { now > end ?? .max }
 
     /// Nil if the input is allowed.
-    package func refusal(of input: Input, now: Int64) -> String? {
+    package func refusal(of input: Input, in session: Session, now: Int64) -> String? {
         if isTimeUp(now: now) { return Self.timeIsUp }
+        if session.isDeferred, checksPerStep == nil {
+            return "The exam is over, so this work can no longer be changed."
+        }
         return switch input {
+        case .check where checksLeft(in: session) == 0: "You have no Checks left in this step. Your work still counts."
         case .hint, .reveal: allowsHints ? nil : "Hints are turned off for this assignment."
         case .solution: allowsSolutions ? nil : "The solutions of this lab have not been released."
         default: nil

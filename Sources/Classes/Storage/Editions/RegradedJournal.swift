@@ -90,7 +90,7 @@ package struct RegradedJournal: Sendable, Codable {
                     isNew
                         ? "Step \(session.stepNumber) is new and has tasks." : "Step \(number) could not be started.")
             }
-            if step.isPassed, !session.hasPassed(step: number) {
+            if step.isPassed, !session.isDeferred, !session.hasPassed(step: number) {
                 throw Obstacle("Step \(number) would no longer pass.")
             }
             previous = number

@@ -14,6 +14,12 @@ extension AttemptStatus {
         countInput(line)
         noteAnswer(line)
         if let isError = outcome?.isError { errorsInARow = isError ? errorsInARow &+ 1 : 0 }
+        noteResults(line, outcome)
+        if line.record.fromSolution != nil {
+            // The new points belong to the step that the input leaves.
+            updateScore(line)
+            steps[current].isLeft = true
+        }
         let entersStep = steps.count < min(line.record.step, Self.maxSteps)
         if entersStep {
             steps += Array(repeating: Step(), count: min(line.record.step, Self.maxSteps) - steps.count)
@@ -100,7 +106,7 @@ extension AttemptStatus {
         }
 
         var passes: Int = max(record.passed, 0)
-        for index in steps.indices where !steps[index].isGivenUp {
+        for index in steps.indices where steps[index].isPassed || !steps[index].hasEnded {
             steps[index].isPassed = passes > 0
             passes -= 1
         }

@@ -7,6 +7,8 @@ import LabEngine
 extension AttemptStatus {
     /// A status in another format is computed again from its journal.
     private static let format = 1
+    /// Ends the mistakes, whose length is not stored.
+    fileprivate static let resultsMark = "+"
 
     var text: String {
         var writer = WordWriter()
@@ -19,7 +21,8 @@ extension AttemptStatus {
         for step in steps {
             let ending: Int = (step.isPassed ? 1 : 0) + (step.gaveUp == nil ? 0 : 2)
             let hasDeductions = step.deductions == nil ? 0 : 8
-            writer.add(step.points, ending + hasDeductions + (step.isHelpAfterPass == true ? 4 : 0))
+            let isLeft = step.isLeft == nil ? 0 : 16
+            writer.add(step.points, ending + hasDeductions + isLeft + (step.isHelpAfterPass == true ? 4 : 0))
             if let clock = step.gaveUp { writer.add(clock) }
             if let deductions = step.deductions { writer.add(deductions) }
             writer.add(step.inputs, step.hints, step.hasSeenSolution ? 1 : 0)
@@ -38,6 +41,7 @@ extension AttemptStatus {
             writer.words.append(version.digest)
         }
         if let mistakes { writer.add(mistakes) }
+        if let results { writer.add(results) }
         return writer.words.joined(separator: " ")
     }
 
@@ -57,7 +61,8 @@ extension AttemptStatus {
             choices = reader.list { Choice(step: $0.int(), quiz: $0.int(), bits: $0.int()) } ?? []
             written = reader.list { $0.written() } ?? []
         }
-        if !reader.hasReadAll { mistakes = reader.mistakes() }
+        if !reader.hasReadAll, !reader.isAtResults { mistakes = reader.mistakes() }
+        if reader.isAtResults { results = reader.results() }
         guard reader.hasReadAll, !steps.isEmpty else { return nil }
     }
 }
@@ -68,6 +73,7 @@ extension AttemptStatus.Step {
         let flags: Int = reader.int()
         (isPassed, gaveUp) = (flags & 1 != 0, flags & 2 != 0 ? reader.number() : nil)
         isHelpAfterPass = flags & 4 != 0 ? true : nil
+        isLeft = flags & 16 != 0 ? true : nil
         deductions = flags & 8 != 0 ? reader.history() : nil
         (inputs, hints) = (reader.int(), reader.int())
         (hasSeenSolution, seconds) = (reader.int() == 1, Int64(reader.int()))
@@ -99,6 +105,19 @@ private struct WordWriter {
         }
     }
 
+    mutating func add(_ results: AttemptStatus.Results) {
+        words.append(AttemptStatus.resultsMark)
+        add(results.tasks.count)
+        for task in results.tasks {
+            words.append(task.id)
+            add(task.step, task.firstVerdict.map { $0 ? 1 : 0 }, task.lastVerdict.map { $0 ? 1 : 0 })
+            add(task.mistake)
+            add(text: task.answer ?? "")
+        }
+        add(results.steps.count)
+        for step in results.steps { add(step.checks, step.undos) }
+    }
+
     /// A text can be empty, so it must not be the last word.
     private mutating func add(text: String) {
         words.append(text.addingPercentEncoding(withAllowedCharacters: .urlPathAllowed) ?? "")
@@ -116,6 +135,7 @@ private struct WordReader {
     var isDamaged = false
 
     var hasReadAll: Bool { !isDamaged && position == bytes.count + 1 }
+    var isAtResults: Bool { bytes.dropFirst(position).starts(with: AttemptStatus.resultsMark.utf8) }
 
     mutating func word() -> String {
         guard position < bytes.count else {
@@ -149,7 +169,7 @@ private struct WordReader {
         var mistakes = AttemptStatus.Mistakes(failedChecks: int())
         mistakes.entries = (list { $0.int() } ?? []).map { .init(step: $0 >> 32, key: UInt32(truncatingIfNeeded: $0)) }
         mistakes.answers = list { $0.answer() } ?? []
-        while !hasReadAll, !isDamaged {
+        while !hasReadAll, !isDamaged, !isAtResults {
             let values = list { $0.text() }
             let index = int()
             if mistakes.entries.indices.contains(index) {
@@ -159,6 +179,24 @@ private struct WordReader {
             }
         }
         return mistakes
+    }
+
+    mutating func results() -> AttemptStatus.Results {
+        _ = word()
+        var results = AttemptStatus.Results()
+        results.tasks = list { $0.task() } ?? []
+        results.steps = list { AttemptStatus.Results.Counts(checks: $0.int(), undos: $0.int()) } ?? []
+        return results
+    }
+
+    private mutating func task() -> AttemptStatus.Results.Task {
+        var task = AttemptStatus.Results.Task(id: word(), step: int())
+        task.firstVerdict = number().map { $0 == 1 }
+        task.lastVerdict = number().map { $0 == 1 }
+        task.mistake = number().map { UInt32(truncatingIfNeeded: $0) }
+        let answer = text()
+        task.answer = answer.isEmpty ? nil : answer
+        return task
     }
 
     private mutating func text() -> String {

@@ -9,6 +9,8 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
         package var isPassed = false
         /// When the learner chose to continue from its solved state. The step may have passed.
         package var gaveUp: Int64?
+        /// Whether it was left under deferred scoring, solved or not; otherwise nil.
+        var isLeft: Bool?
         /// The active time until the step passed.
         package var seconds: Int64 = 0
         package var inputs = 0
@@ -24,7 +26,7 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
         package var tasks: [TaskTime] = []
 
         package var isGivenUp: Bool { gaveUp != nil && !isPassed }
-        package var hasEnded: Bool { isPassed || gaveUp != nil }
+        package var hasEnded: Bool { isPassed || gaveUp != nil || isLeft != nil }
         package var isPassedWithoutHelp: Bool { isPassed && (!hasTakenHelp || isHelpAfterPass == true) }
         var hasTakenHelp: Bool { hints > 0 || hasSeenSolution || !revealed.isEmpty }
     }
@@ -65,6 +67,8 @@ package struct AttemptStatus: Sendable, Hashable, Codable {
     /// Oldest first.
     package internal(set) var written: [Written] = []
     package internal(set) var mistakes: Mistakes?
+    /// Nil if the attempt began before 0.15.0, or its status was derived from the journal.
+    package internal(set) var results: Results?
 
     package init() {}
 

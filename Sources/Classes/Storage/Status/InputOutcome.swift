@@ -12,6 +12,7 @@ package struct InputOutcome: Sendable, Hashable, Codable {
     let deduction: Int
     private(set) var mistakes: [MadeMistake]?
     private(set) var answers: [JudgedAnswer]?
+    private(set) var results: [TaskResult]?
 
     /// `verdicts` are what a check would find after the input.
     package init(session: Session, effects: [Effect], verdicts: [Verdict]) {
@@ -25,6 +26,7 @@ package struct InputOutcome: Sendable, Hashable, Codable {
         deduction = session.deduction
         mistakes = session.mistakes(in: effects)
         answers = session.judgedAnswers(in: effects)
+        results = session.taskResults(in: effects, mistakes: mistakes ?? [])
     }
 
     /// Used to rebuild a status: the store keeps only these two values with each line.

@@ -51,6 +51,20 @@ package struct ExerciseResult: Sendable, Hashable {
         return result
     }
 
+    /// Only what a real shell would have shown.
+    var withoutVerdict: ExerciseResult {
+        var result = ExerciseResult(number: number, output: output)
+        result.summary = hasError ? summary : "Your code has run. The last text in the editor counts."
+        result.hasError = hasError
+        result.errorLine = hasError ? errorLine : nil
+        result.hint = hasError ? hint : nil
+        result.actual = unmarked
+        result.unmarked = unmarked
+        result.changes = ownChanges
+        result.ownChanges = ownChanges
+        return result
+    }
+
     /// - Parameter code: Nil if the error is not in the learner's code.
     mutating func fail(with error: ShellError, in code: String?, namesColumn: Bool = false) {
         var place = ""

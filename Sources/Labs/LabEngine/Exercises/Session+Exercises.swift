@@ -52,11 +52,14 @@ extension Session {
         return step.exercises[number: number].map { !$0.block.budget.isEmpty } ?? false
     }
 
-    /// The session for the scene. Right after a query exercise, it has the copy on which that query ran.
-    package var showingLastQuery: Session {
-        guard let run = exercises.lastRun, run.input == journal.lines.count else { return self }
+    /// The session with the sandbox that the scene shows: right after a query exercise, the copy on which it ran.
+    package var forScene: Session {
         var session = self
-        session.state.sandboxBox = run.sandbox
+        if showsCheckedScene {
+            session.state.sandboxBox = deferred?.checkedSandbox ?? stepStart.sandboxBox
+        } else if let run = exercises.lastRun, run.input == journal.lines.count {
+            session.state.sandboxBox = run.sandbox
+        }
         return session
     }
 
@@ -74,6 +77,7 @@ extension Session {
             exercise.test.map { runFunction(exercise, code: code, test: $0, spectator: spectator) }
             ?? runQuery(exercise, code: code)
         exercises.results[number] = effects.last?.exerciseResult
+        if isDeferred, exercises.results[number]?.isCorrect == false { records[current].solvedExercises.remove(number) }
         return effects
     }
 
@@ -246,7 +250,7 @@ extension Session {
                 .error(inFile ?? error, source: isInCode ? code : source), .exercised(result),
             ]
         }
-        let verdicts = currentVerdicts
+        let verdicts = evaluateParts(explains: showsAdvice)
         let problem = firstProblem(in: verdicts)
         result.verdicts = verdicts
         result.isCorrect = problem == nil

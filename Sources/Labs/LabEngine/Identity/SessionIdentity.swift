@@ -17,6 +17,8 @@ package struct SessionIdentity: Sendable, Hashable {
     package var salt: String?
     /// The attempt's current owner, if its learner was merged into another. The seed does not depend on it.
     package var owner: String?
+    /// How a new attempt is scored. The seed does not depend on it.
+    package var scoring: Scoring?
 
     package init(
         course: String = "", lab: String, learner: String, practiceSeed: UInt64? = nil, attempt: Int = 1,

@@ -66,11 +66,13 @@ package struct JournalHeader: Sendable, Hashable, Codable {
     package var salt: String?
     /// The id of the attempt's case, if its lab has cases.
     package var labCase: String?
+    /// Nil if answers are judged at once.
+    package var scoring: Scoring?
 
     package init(
         lab: String, course: String, learner: String, mode: String, seed: Hex64, practice: Bool, behaviour: Int,
         logic: String, text: String, attempt: Int? = nil, options: OptionOrder? = nil, salt: String? = nil,
-        labCase: String? = nil
+        labCase: String? = nil, scoring: Scoring? = nil
     ) {
         self.lab = lab
         self.course = course
@@ -85,6 +87,7 @@ package struct JournalHeader: Sendable, Hashable, Codable {
         self.options = options
         self.salt = salt
         self.labCase = labCase
+        self.scoring = scoring
     }
 }
 
@@ -98,6 +101,7 @@ extension JournalHeader {
             text: LabDigest.text(lab, enhancements: enhancements),
             attempt: identity.attempt > 1 ? identity.attempt : nil,
             options: identity.optionOrder == .drawn ? .drawn : nil, salt: identity.isPractice ? nil : identity.salt,
-            labCase: lab.drawnCase(for: identity, mode: mode)?.id)
+            labCase: lab.drawnCase(for: identity, mode: mode)?.id,
+            scoring: mode.counts && !identity.isPractice ? identity.scoring : nil)
     }
 }

@@ -46,6 +46,8 @@ package struct Record: Sendable, Hashable, Codable {
     package var undone: Bool?
     /// The input ended its step without passing it.
     package var gaveUp: Bool?
+    /// Set if the input left a step with deferred scoring: whether the next one starts from the solved state.
+    package var fromSolution: Bool?
 
     package init(
         step: Int, points: Int, passed: Int, now: Micros, state: Hex64, verdicts: [RecordedVerdict]?, refused: Bool?,

@@ -22,6 +22,7 @@ extension Replay {
         func passNewSteps(until step: Int, clock: Int64?) -> Bool {
             while case let number = session.stepNumber, number < step, session.step.isReading, !numbers.contains(number)
             {
+                session.deferred?.leavesFromSolution = false
                 let effects: [Effect] = session.handle(.next, clock: clock)
                 guard session.stepNumber > number, let recorded = session.journal.lines.last else { return false }
                 watch(session, .done(recorded, effects))
@@ -57,6 +58,7 @@ extension Session {
         // A written answer that was refused must not replace the one that staff have graded.
         if line.input.isWrite, line.record.refused == true { return nil }
         if let effects = skipIfUndone(line) { return effects }
+        deferred?.leavesFromSolution = line.record.fromSolution
         guard line.input == .next, line.record.step == stepNumber else { return handle(line.input, clock: line.clock) }
         // This `:next` did not leave the step when it was typed, so the inputs after it are still meant for this step.
         var trial: Session = self

@@ -24,7 +24,7 @@ package struct JudgedAnswer: Sendable, Hashable, Codable {
 
 /// What the last input got wrong, given its effects. None of this is in the journal, so a replay does not compare it.
 extension Session {
-    private static let maxAnswerScalars: Int = 40
+    static let maxAnswerScalars: Int = 40
 
     /// Whether the input ran or checked what the lab asks for: starter code, or a try that is part of the lesson.
     private func followsLesson(in effects: [Effect]) -> Bool {

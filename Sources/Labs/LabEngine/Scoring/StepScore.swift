@@ -46,6 +46,12 @@ package struct StepScore: Sendable, Hashable {
         (counted, replayed) = (updated(counted), updated(replayed))
     }
 
+    /// Replaces the points, as deferred scoring does after each input.
+    mutating func set(points: Int) {
+        counted.best = points
+        replayed.best = points
+    }
+
     /// Counts the result that an earlier release recorded, whatever its replay has earned.
     mutating func keep(points: Int, passed: Bool) {
         counted = Checks(best: replayed.best, passed: passed, secured: passed ? points : 0)

@@ -18,8 +18,10 @@ extension Session {
         guard line.n == expected else { throw .differs(line: expected, what: "its number is \(line.n)") }
         if !line.input.isExternal { externalRun = ExternalRun() }
         let before = records[current].score
+        let index = current
+        deferred?.leavesFromSolution = line.record.fromSolution
         var effects = line.effectsIfUndone ?? repeatInput(of: line)
-        keepScore(before, changingTo: (line.record.points, line.record.passed))
+        keepScore(before, ofStep: index, changingTo: (line.record.points, line.record.passed))
         if line.input == .next, line.record.step == stepNumber + 1, stepNumber < plan.steps.count,
             hasEnded(step: stepNumber)
         {
@@ -35,24 +37,28 @@ extension Session {
     private mutating func repeatInput(of line: JournalLine) -> [Effect] {
         switch line.input {
         case .replay: []
-        case .next: step.isReading && !hasPassed(step: stepNumber) ? check() : []
+        case .next where !isDeferred: step.isReading && !hasPassed(step: stepNumber) ? check() : []
         default: line.record.refused == true ? [] : perform(line.input)
         }
     }
 
-    /// Changes the current step's score by as much as these totals differ from those of the journal's last line.
-    private mutating func keepScore(_ score: StepScore, changingTo totals: (points: Int, passed: Int)) {
+    /// Changes a step's score by as much as these totals differ from those of the journal's last line.
+    private mutating func keepScore(
+        _ score: StepScore, ofStep index: Int, changingTo totals: (points: Int, passed: Int)
+    ) {
         let last = journal.lines.last?.record
         let added = max(totals.points, 0) - max(last?.points ?? 0, 0)
+        let step = plan.steps[index]
         let id = step.id
         let limit = plan.lab.steps.first { $0.id == id }?.attainablePoints ?? step.points
         let points = score.points + min(max(added, -score.points), limit - score.points)
-        records[current].score.keep(points: points, passed: score.passed || totals.passed > last?.passed ?? 0)
+        let passes = !isDeferred && totals.passed > last?.passed ?? 0
+        records[index].score.keep(points: points, passed: score.passed || passes)
     }
 
     /// A file that an earlier release wrote claims the result of its own replay, which can differ from the last line.
     mutating func keepScore(of seal: Submission.Seal) {
-        keepScore(records[current].score, changingTo: (seal.points, seal.passed))
+        keepScore(records[current].score, ofStep: current, changingTo: (seal.points, seal.passed))
     }
 
     private mutating func enterRecordedStep() -> [Effect] {

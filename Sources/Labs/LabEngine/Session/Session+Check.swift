@@ -48,12 +48,13 @@ extension Session {
         }
         var verdicts = Self.numbered("check", checks)
         failIfScenarioChanged(&verdicts)
-        verdicts += builtInVerdicts(explainsRisks: explains || checks.allSatisfy(\.holds))
+        verdicts += builtInVerdicts(explainsRisks: explains || isDeferred || checks.allSatisfy(\.holds))
         verdicts.withholdPointsIfConstraintIsBroken()
         verdicts += Self.numbered("quiz", step.quizzes.map(verdict))
         verdicts += Self.numbered("fill", step.fills.indices.map { verdict(fill: $0) })
         verdicts += step.queryExercises.map(verdict)
-        let holds = verdicts.allSatisfy(\.holds) && scenarioWarning == nil
+        // With deferred scoring, a goal must not reveal whether a quiz is right.
+        let holds = verdicts.allSatisfy { $0.holds || isDeferred && $0.part == .quiz } && scenarioWarning == nil
         if !holds { withholdInvariantPoints(&verdicts) }
         return verdicts + Self.numbered("goal", step.goals.indices.map { verdict(goal: $0, stepHolds: holds) })
     }

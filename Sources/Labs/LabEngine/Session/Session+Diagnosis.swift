@@ -4,6 +4,10 @@ import LabFormat
 extension Session {
     /// The numbers of a step's questions that are hidden, because the one before them is still open.
     package func waitingQuizzes(inStep number: Int) -> [Int] {
+        if isDeferred {
+            return zip(plan.steps[number - 1].quizzes, records[number - 1].quizzes).dropFirst()
+                .compactMap { quiz, record in quiz.waits && !record.deferred.isOpened ? quiz.number : nil }
+        }
         guard plan.mode != .demo, !hasPassed(step: number) else { return [] }
         return zip(plan.steps[number - 1].quizzes.dropFirst(), answers(ofStep: number))
             .compactMap { quiz, previous in quiz.waits && previous != .right ? quiz.number : nil }
@@ -11,7 +15,7 @@ extension Session {
 
     /// Whether the learner has named the cause of their case, or has been shown it.
     package var knowsCause: Bool {
-        guard plan.labCase != nil, !ignoresDiagnosis else { return false }
+        guard plan.labCase != nil, !ignoresDiagnosis, !isDeferred else { return false }
         return zip(plan.lab.steps(in: plan.mode), records).contains { step, record in
             guard step.hasAnswerOfCase else { return false }
             let answers = zip(step.questions, record.quizzes).filter { $0.0[0].asksForCause }.map(\.1.state)

@@ -7,19 +7,19 @@ extension Session {
     /// The current step, from 1.
     package var stepNumber: Int { current + 1 }
     package var points: Int { plan.mode.counts ? records.reduce(0) { $0 + $1.score.points } : 0 }
-    package var passedSteps: Int { records.count { $0.score.passed } }
+    package var passedSteps: Int { records.count { $0.score.passed || $0.isSolved } }
     package var isFinished: Bool { records.allSatisfy { $0.score.passed || $0.isGivenUp } }
 
     /// Whether a `:check` would pass the current step, which has not passed yet.
     package var isDoneUnchecked: Bool {
-        guard !hasEnded(step: stepNumber), !step.isReading else { return false }
+        guard !hasEnded(step: stepNumber), !step.isReading, !isDeferred else { return false }
         var trial = self
         _ = trial.check()
         return trial.hasPassed(step: stepNumber)
     }
 
     /// What a `:check` would find now; it awards nothing. Advice that the learner may not see yet is left out.
-    package var currentVerdicts: [Verdict] { evaluateParts(explains: showsAdvice) }
+    package var currentVerdicts: [Verdict] { deferred?.verdicts ?? evaluateParts(explains: showsAdvice) }
 
     /// Like `currentVerdicts`, but with all advice.
     package var verdictsWithAdvice: [Verdict] { evaluateParts() }
@@ -27,9 +27,13 @@ extension Session {
     /// `currentVerdicts` after an input, given the state and the verdicts before it. A check may simulate hours, so checks only
     /// run again if the input changed something.
     package func currentVerdicts(after effects: [Effect], from earlier: SessionState, known: [Verdict]) -> [Verdict] {
+        deferred?.verdicts ?? evaluateParts(after: effects, from: earlier, known: known)
+    }
+
+    func evaluateParts(after effects: [Effect], from earlier: SessionState, known: [Verdict]) -> [Verdict] {
         for effect in effects.reversed() {
             switch effect {
-            case .entered, .undone: return currentVerdicts
+            case .entered, .undone: return evaluateParts(explains: showsAdvice)
             case .verdicts(let verdicts), .tried(_, let verdicts): return verdicts
             case .exercised(let result): if let verdicts = result.verdicts { return verdicts }
             default: break
@@ -52,14 +56,15 @@ extension Session {
     }
 
     private func pointsAdded(by verdicts: [Verdict]) -> Int {
-        if hasGivenUp(step: stepNumber) { return 0 }
+        if isDeferred || hasGivenUp(step: stepNumber) { return 0 }
         var score = records[current].score
         score.count(check: verdicts.reduce(0) { $0 + $1.points }, passes: false)
         return score.points - records[current].score.points
     }
 
     package func hasPassed(step number: Int) -> Bool {
-        records[number: number]?.score.passed ?? false
+        guard let record = records[number: number] else { return false }
+        return record.score.passed || record.isSolved && number < stepNumber
     }
 
     /// The current points of a step, counted from 1.

@@ -29,6 +29,7 @@ extension Session {
     private func referenceSession() throws(SessionError) -> Session {
         var header: JournalHeader = journal.header
         header.behaviour = rules.behaviour
+        header.scoring = nil
         var reference = try Session(plan.lab, enhancements: [], identity: identity, mode: plan.mode, header: header)
         for index in 0...current {
             if index > 0 { try reference.enter(index) }
@@ -53,8 +54,10 @@ extension Session {
 
     package func hasGivenUp(step number: Int) -> Bool { records[number: number]?.isGivenUp ?? false }
 
-    /// Whether a step has passed or was given up.
-    package func hasEnded(step number: Int) -> Bool { hasPassed(step: number) || hasGivenUp(step: number) }
+    /// Whether a step has passed or was given up, or with deferred scoring was left.
+    package func hasEnded(step number: Int) -> Bool {
+        isDeferred ? number < stepNumber : hasPassed(step: number) || hasGivenUp(step: number)
+    }
 
     /// The inputs that a front end sends for one user action: giving up a step also enters the next one.
     package func inputs(for input: Input) -> [Input] {

@@ -57,6 +57,7 @@ extension Session {
         guard best.contains(nil) else { return best }
         let ends = step.solutions.map { route in
             var trial = self
+            trial.deferred = nil
             _ = trial.play(route)
             return trial
         }

@@ -78,10 +78,11 @@ extension Session {
     /// The open predictions that were made or are optional.
     private var unsettledPredictions: [QuizPlan] {
         guard !hasGivenUp(step: stepNumber), scenarioWarning == nil else { return [] }
+        if isDeferred { return step.quizzes.filter(awaitsResult) }
         return step.quizzes.filter { $0.isOptional ? !isAnswered(quiz: $0.number) : prediction(of: $0) != nil }
     }
 
-    private var hasRunAllLines: Bool { step.commands.allSatisfy { hasRun(line: $0.number) } }
+    var hasRunAllLines: Bool { step.commands.allSatisfy { hasRun(line: $0.number) } }
 
     private func prediction(of quiz: QuizPlan) -> String? {
         if case .waiting(let text) = records[current].quizzes[quiz.number - 1].state { text } else { nil }
@@ -102,6 +103,10 @@ extension Session {
     private mutating func settle(_ quiz: QuizPlan) -> [Effect] {
         let text: String? = prediction(of: quiz)
         guard let (actual, isRight, reasons) = comparison(of: text, in: quiz) else { return [] }
+        if isDeferred {
+            records[current].quizzes[quiz.number - 1].deferred.settle(isRight: isRight)
+            return []
+        }
         let (outcome, explanations) = resultTexts(of: quiz)
         let result = PredictionResult(
             quiz: quiz.number, predicted: text.map(quiz.markdown),

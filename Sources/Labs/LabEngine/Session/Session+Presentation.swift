@@ -17,6 +17,7 @@ extension Session {
     ///
     /// - Parameter isFork: In the middle of an experiment, a quantity that would run another one has no value.
     package func quantities(in sandbox: Sandbox, isFork: Bool = false) -> [Quantity] {
+        guard !withholdsVerdicts else { return [] }
         var evaluator = state.evaluator(stepStart, in: CopyOnWrite(sandbox))
         if isFork { evaluator.forbidForks() }
         return step.checks.compactMap { evaluator.quantityWithoutForks(of: $0) ?? evaluator.quantity(of: $0) }

@@ -89,6 +89,7 @@ extension Session {
     func afterSolution(from state: SessionState, until prediction: QuizPlan? = nil) -> Session {
         var trial = self
         trial.state = state
+        trial.deferred = nil
         trial.records[current].quizzes = step.quizzes.map { _ in QuizRecord(state: .right, tried: true) }
         let moves = step.moves(step.solutions.first).filter { if case .answer = $0 { false } else { true } }
         for move in moves {
@@ -119,6 +120,9 @@ extension Session {
             var optional: Verdict = verdict(.holds)
             optional.isOptional = true
             return optional
+        }
+        if isDeferred {
+            return record.deferred.isRight == true ? verdict(.holds, points: quiz.points) : verdict(.fails)
         }
         return switch record.state {
         case .right, .settled: verdict(.holds, points: record.value(of: quiz.points))

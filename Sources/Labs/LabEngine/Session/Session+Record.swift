@@ -7,11 +7,13 @@ extension Session {
         var verdicts: [RecordedVerdict]?
         var refused: Bool?
         var gaveUp: Bool?
+        var fromSolution: Bool?
         for effect in effects {
             switch effect {
             case .verdicts(let found): verdicts = found.map(RecordedVerdict.init)
             case .refused: refused = true
             case .gaveUp: gaveUp = true
+            case .entered where isDeferred: fromSolution = records[current].startsFromSolution
             default: break
             }
         }
@@ -20,6 +22,7 @@ extension Session {
             state: Hex64(stateHash()), verdicts: verdicts, refused: refused,
             undone: effects.contains(where: \.undoesInput) ? true : nil)
         record.gaveUp = gaveUp
+        record.fromSolution = fromSolution
         return record
     }
 

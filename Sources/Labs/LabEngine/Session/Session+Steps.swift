@@ -32,6 +32,7 @@ extension Session {
         stepStart = state
         records[index].alert = step.alert.map { evaluator.filled($0.markdown).markdown }
         if !step.goals.isEmpty { records[index].pars = pars() }
+        if isDeferred { deferred = DeferredStep(startingWith: evaluateParts(explains: false)) }
     }
 
     /// The numbers of the shown commands that Next would skip in a reading step, up to the first with an empty blank.

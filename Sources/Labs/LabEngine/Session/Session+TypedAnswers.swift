@@ -6,6 +6,7 @@ extension Session {
         func judged(_ text: String) -> ExpectedAnswer.Judgement {
             let judgement = expected.judge(text, question: quiz.ask, unit: quiz.unit, style: plan.lab.numberStyle)
             guard judgement == .wrong else { return judgement }
+            if isDeferred { return isInOtherNotation(text, expected, in: quiz) ? .right : .wrong }
             return notationProblem(of: text, expected, in: quiz).map { .unreadable($0) } ?? .wrong
         }
         let whole = judged(text)
@@ -23,6 +24,15 @@ extension Session {
         guard Double(text) != nil else { return false }
         let isFraction = ExpectedAnswer.isFraction(text, style: plan.lab.numberStyle)
         return !isFraction && Set(NumberStyle.comma.readings(of: text)).count == 1
+    }
+
+    /// Whether a text is the right number with a decimal comma, or the right percentage as a fraction.
+    private func isInOtherNotation(_ text: String, _ expected: ExpectedAnswer, in quiz: QuizPlan) -> Bool {
+        guard case .value(let value, let within) = expected, let number = value.double else { return false }
+        if expected.judge(text, question: quiz.ask, unit: quiz.unit, style: .comma) == .right { return true }
+        guard QuestionUnits(question: quiz.ask, declared: quiz.unit).asksForPercentage else { return false }
+        let share = ExpectedAnswer.value(.double(number / 100), within: within.map { $0 / 100 })
+        return [plan.lab.numberStyle, .comma].contains { share.judge(text, style: $0) == .right }
     }
 
     /// How to write a wrong number that was probably meant differently.

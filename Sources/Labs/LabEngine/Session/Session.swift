@@ -38,6 +38,8 @@ package struct Session: Sendable {
         _read { yield exercisesBox.value }
         _modify { yield &exercisesBox.value }
     }
+    /// Nil unless the scoring is deferred. A copy that plays a solution drops it.
+    var deferred: DeferredStep?
     /// Whether explanations and reviews are computed. They decide no points, and can take long.
     var fillsExplanations = true
     /// Whether the learner may read the debriefs of ended steps. It affects only advice, and is not recorded.
@@ -84,6 +86,7 @@ package struct Session: Sendable {
         stateBox = CopyOnWrite(try SessionState(plan, seed: generator.next(), rules: rules.simulation(for: lab)))
         stepStartBox = stateBox
         records = plan.steps.map(StepRecord.init)
+        if header.scoring == .deferred { deferred = DeferredStep() }
         try enter(0)
     }
 
@@ -130,7 +133,11 @@ package struct Session: Sendable {
         if !input.isExternal { externalRun = ExternalRun() }
         if hasGivenUp(step: stepNumber), input.affectsPoints { return refusalAfterGivingUp }
         if plan.labCase != nil { state.historyBox.value.knowsCause = knowsCause }
-        return switch input {
+        return isDeferred ? performDeferred(input, spectator: spectator) : dispatch(input, spectator: spectator)
+    }
+
+    mutating func dispatch(_ input: Input, spectator: Spectator?) -> [Effect] {
+        switch input {
         case .command(let text): run(text, spectator: spectator)
         case .runShown(let number): runShown(number, spectator: spectator)
 

@@ -26,6 +26,10 @@ struct StepRecord: Sendable, Hashable {
     var debrief: Debrief?
     /// The step's files at its last passing check.
     var files: [StepFile] = []
+    /// With deferred scoring, whether all parts hold. Unlike a pass, that can change until the step is left.
+    var isSolved: Bool = false
+    /// With deferred scoring, whether the step began with the solved state of the previous one.
+    var startsFromSolution: Bool = false
 
     var isGivenUp: Bool { asksForReference && !score.passed }
     /// Whether the step has only passed under the rules of an earlier release.
@@ -42,7 +46,7 @@ struct StepRecord: Sendable, Hashable {
 package struct QuizRecord: Sendable, Hashable {
     package enum State: Sendable, Hashable {
         case open
-        /// A prediction whose experiment has not run yet.
+        /// A prediction whose experiment has not run yet, or any answer with deferred scoring.
         case waiting(String)
         case right
         case settled(PredictionResult)
@@ -54,6 +58,7 @@ package struct QuizRecord: Sendable, Hashable {
     var tried = false
     /// Whether a command has changed something since the prediction was made.
     var hasWorkedSince = false
+    var deferred = DeferredAnswer()
 
     /// Each wrong try halves what the quiz is worth, rounded down.
     func value(of points: Int) -> Int {

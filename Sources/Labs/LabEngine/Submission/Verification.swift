@@ -127,6 +127,10 @@ extension Submission {
         if Mode(rawValue: header.mode)?.counts == false {
             return "It is a demonstration, which earns no points. Hand in a run in another mode."
         }
+        // Anybody could add this header to a file, and then try all answers for free.
+        if header.scoring == .deferred, !isStored {
+            return "It is scored as an exam, which only its server can confirm. Use the grade in its class."
+        }
         if let recordedAs, recordedAs != SessionIdentity.unnamed {
             return
                 "It was recorded by \(recordedAs) but handed in by \(learner). Hand in your own work."

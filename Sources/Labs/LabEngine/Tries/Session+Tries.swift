@@ -75,7 +75,7 @@ extension Session {
             (state, undoHistory, records[current].quizzes) = (before, history, quizzes)
             return effects.filter { if case .settled = $0 { false } else { true } }
         }
-        let verdicts: [Verdict] = currentVerdicts
+        let verdicts = evaluateParts(explains: showsAdvice)
         let result: TryResult = state.tries.add(result(of: settings, verdicts: verdicts))
         return effects + [.tried(result, verdicts: verdicts)] + scenarioNotice
     }
@@ -94,6 +94,9 @@ extension Session {
     }
 
     private func result(of settings: TrySettings, typed: String? = nil, verdicts: [Verdict]) -> TryResult {
+        guard !isDeferred else {
+            return TryResult(settings: settings, typed: typed, quantities: [], passes: false, verdict: nil, points: 0)
+        }
         let checks: [Verdict] = Array(verdicts.prefix(step.checks.count))
         let problem = firstProblem(in: verdicts)
         return TryResult(

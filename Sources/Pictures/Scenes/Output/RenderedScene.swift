@@ -12,6 +12,8 @@ package struct RenderOptions: Sendable, Equatable {
     package var allowsResizing = true
     /// A thumbnail has no headlines, and no text but names.
     package var isThumbnail = false
+    /// Whether to leave out the scene's sentence, which may judge what it shows.
+    package var hidesCaption: Bool = false
     /// The scale extents of the step's tries, and of the playback if the scene is one of its frames.
     package var extents: [Scale: Double] = [:]
     package var goals: [SceneGoal] = []
@@ -71,7 +73,7 @@ package struct RenderedScene: Sendable {
 
     package init(_ scene: any Scene, options: RenderOptions = RenderOptions()) {
         // A thumbnail shows a solved step, so its caption could give an answer away.
-        let label = options.isThumbnail ? scene.title : "\(scene.title). \(scene.caption)"
+        let label = options.isThumbnail || options.hidesCaption ? scene.title : "\(scene.title). \(scene.caption)"
         self.init(kind: scene.kind, label: label, headlines: scene.headlines, options: options) { canvas in
             scene.draw(on: canvas, anyTarget: options.target)
         }

@@ -20,7 +20,7 @@ struct ExamFormTests {
         try await midterm.start()
         #expect(try midterm.grade() == nil)
         try await midterm.insert(in: "own/second")
-        #expect(try await site.get("/labs/own/second", as: midterm.learner).body.contains("7.5 of 10 points"))
+        #expect(try await site.get("/labs/own/second", as: midterm.learner).body.contains("Worth 10 points"))
         try await midterm.insert(in: "own/first")
         #expect(try midterm.grade() == "37.5 of 50")
         #expect(try midterm.grades().labs.map(\.title) == ["Midterm"])
@@ -71,7 +71,7 @@ struct ExamFormTests {
         #expect(try midterm.grades().labs.isEmpty)
         try await midterm.save([:], at: site.path("new-exam"))
         try await midterm.start()
-        #expect(try await site.get("/labs/own/first", as: midterm.learner).body.contains("0 of 40 points"))
+        #expect(try await site.get("/labs/own/first", as: midterm.learner).version == "\(1 << 44)")
     }
 
     @Test func badInputSavesNothingAndKeepsTheForm() async throws {
@@ -80,6 +80,7 @@ struct ExamFormTests {
             ([], [:], "Tick at least one lab"), (["own/none"], [:], "no such lab"),
             (Midterm.labs, ["title": " "], "Enter a title"),
             (Midterm.labs, ["minutes": ""], "Enter a time limit"), (Midterm.labs, ["minutes": "0"], "1 to 10080"),
+            (Midterm.labs, ["checks": "100"], "0 to 99 Checks"),
             (Midterm.labs, ["opens": ""], "needs an opening date"),
             (Midterm.labs, ["due": "2019-01-01T00:00"], "after the opening"),
             (Midterm.labs, ["due": "2030-03-31T02:30"], "clocks go forward"),

@@ -113,7 +113,11 @@ struct ExamTests {
     func aStepThatWasGivenUpEarnsNoMoreInARetake(isLifted: Bool) async throws {
         let lab = try AssignedLab(adding: RegradeTests.secondStep)
         let site = lab.managed
-        try lab.assign(.exam) { $0.minutes = 600 }
+        // Only an exam that was started before 0.15.0 has Give up.
+        try lab.assign(.exam) {
+            $0.minutes = 600
+            $0.checksPerStep = nil
+        }
         try await lab.send(["do": "start"])
         try await lab.type(":answer secret-answer", ":give-up")
         #expect(try lab.grade() == "0 of 12")

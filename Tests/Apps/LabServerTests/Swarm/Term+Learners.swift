@@ -67,7 +67,9 @@ extension Term {
     }
 
     private func reveal(by inputs: [Input], as learner: Int, in lab: Int) throws {
-        guard var attempt = try open(lab, as: learner), attempt.limits.refusal(of: inputs[0], now: now) == nil else {
+        guard var attempt = try open(lab, as: learner),
+            attempt.limits.refusal(of: inputs[0], in: attempt.session, now: now) == nil
+        else {
             return
         }
         let step: Int = attempt.session.stepNumber

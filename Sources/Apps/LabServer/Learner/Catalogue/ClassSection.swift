@@ -37,7 +37,8 @@ struct ClassSection {
         let columns = try grader.columnGrades(of: person.id, from: grades, in: complete, now: now)
         exams = scheduled.exams.map {
             ExamCard(
-                sitting: $0, title: grader.title(of: $0.exam.id, in: complete), grade: columns[$0.exam.id], now: now)
+                sitting: $0, title: grader.title(of: $0.exam.id, in: complete),
+                grade: complete.withholdsPoints(of: $0, now: now) ? nil : columns[$0.exam.id], now: now)
         }
         var (all, order): ([String: ListedLab], [String]) = ([:], [])
         for var lab in listed where all[lab.id] == nil {

@@ -48,6 +48,8 @@ struct ExamPage {
     private var isRunning: Bool { sitting.isRunning(now: now) }
     private var isReleased: Bool { schedule.allowsReview(of: sitting, now: now) }
 
+    private var withholdsPoints: Bool { schedule.withholdsPoints(of: sitting, now: now) }
+
     var html: String {
         let title = grader.title(of: sitting.exam.id, in: schedule)
         let script: Markup = "<script type=\"module\" src=\"\(url: PageFiles.address("countdown.js"))\"></script>"
@@ -118,10 +120,10 @@ struct ExamPage {
             address.classID = sitting.classID
             let lab = grader.lab(id)
             address.mode = modes[id] ?? lab.flatMap { schedule.assignments[id]?.gradedModes(of: $0).first } ?? .lab
-            let earned = Points.text(grade?.grade(ofLab: id)?.workPoints ?? 0)
+            let earned = withholdsPoints ? "" : Points.text(grade?.grade(ofLab: id)?.workPoints ?? 0) + " of "
             return """
                 <div><dt><a href="\(url: address.path())">\(lab.map { $0.withoutValues($0.title) } ?? id)</a></dt>
-                  <dd>\(earned) of \(Points.counted(maximums[id] ?? 0))</dd></div>
+                  <dd>\(earned)\(Points.counted(maximums[id] ?? 0))</dd></div>
                 """
         }
         return SiteFrame.panel("Parts", "<dl class=\"breakdown\" id=\"parts\">\(rows)</dl>")
@@ -129,7 +131,7 @@ struct ExamPage {
 
     /// The breakdown names the parts, so somebody who has never sat the exam only sees the total.
     private var result: Markup? {
-        guard !isRunning, let grade, grade.points != nil || grade.isExcused else { return nil }
+        guard !isRunning, let grade, grade.points != nil && !withholdsPoints || grade.isExcused else { return nil }
         let hasSat = sitting.started != nil || sitting.isRetake
         let breakdown = GradeBreakdown(grade: grade, dates: dates)
         return SiteFrame.panel("Your grade", hasSat ? breakdown.markup : breakdown.total)

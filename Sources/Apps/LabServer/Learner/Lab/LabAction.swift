@@ -177,9 +177,10 @@ struct LabAction: Sendable {
     private func answerQuestion() async throws(HostingError) -> Outcome {
         let choices = fields.all("choice")
         let text = choices.isEmpty ? fields["value"] ?? "" : choices.joined(separator: ",")
-        guard !text.isEmpty else { return try await reject("Choose an answer first.") }
+        let session = try await attempt.state(shownBy: version).session
+        guard !text.isEmpty || session.isDeferred else { return try await reject("Choose an answer first.") }
         let input = Input.answer(number, text)
-        let isOnlyQuestion = try await attempt.state(shownBy: version).session.step.quizzes.count == 1
+        let isOnlyQuestion = session.step.quizzes.count == 1
         return try await submit([TypedInput(input, text: input.line(isOnlyQuestion: isOnlyQuestion))])
     }
 

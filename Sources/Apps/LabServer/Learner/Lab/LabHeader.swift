@@ -52,6 +52,7 @@ struct LabHeader {
     private var earned: Markup {
         let attempt = AttemptPoints(session, isAssigned: page.visitor.isGraded)
         guard sitting != nil else { return attempt.markup }
+        if session.withholdsVerdicts { return "Worth \(Points.counted(page.scaled(attempt.possible)))" }
         return page.isExamReview ? "Review" : "\(page.pointsText(session.points, of: attempt.possible))"
     }
 

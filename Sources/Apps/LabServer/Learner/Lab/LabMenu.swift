@@ -30,7 +30,9 @@ struct LabMenu {
     }
 
     private var copyButton: Markup? {
-        guard !page.isDemo, !page.isOnCopy, !page.isReadOnly, page.earlierStep == nil else { return nil }
+        guard !page.isDemo, !page.isOnCopy, !page.isReadOnly, page.earlierStep == nil, !session.isDeferred else {
+            return nil
+        }
         let button: Markup = """
             <button name="do" value="copy"
               title="Nothing you do on a copy affects your sandbox or your points.">Try on a copy</button>

@@ -49,6 +49,8 @@ final class LabPage {
     var problem: String?
     /// The drafts of the attempt's written answers, oldest first. Staff only get those that count.
     var drafts: [Draft] = []
+    /// In an exam, the editors' texts that have not run.
+    var codeDrafts: [CodeDraft] = []
     /// A written answer that was too long, or in conflict with a newer one. It stays in its field.
     var unsavedAnswer: TypedAnswer?
     /// The text in the command field.
@@ -69,10 +71,10 @@ final class LabPage {
     private let version: Int
 
     init(live: LiveAttempt, address: LabAddress, visitor: Visitor) {
-        self.live = live
         self.address = address
         self.visitor = visitor
         limits = address.limits(of: visitor)
+        self.live = live.visible(within: limits)
         modes = live.session.plan.lab.modes
         path = address.path()
         version = live.version
@@ -100,7 +102,7 @@ final class LabPage {
             \(part(header(title)))
             \(StatusLine(page: self).markup())
             <main id="content" data-version="\(version)" data-running="\(running ?? "")" data-learner="person:\(visitor.person.id)"
-              data-attempt="\(live.session.identity.attempt)" data-step="\(earlierStep ?? live.session.stepNumber)">
+              data-attempt="\(live.session.identity.attempt)" data-step="\(earlierStep ?? live.session.stepNumber)"\(examMark)>
               <div id="reading">
                 \(help.map(part))
                 \(text)
@@ -115,6 +117,11 @@ final class LabPage {
             </main>
             \(part(places))
             """)
+    }
+
+    /// Loads exam.js, and tells it the number of inputs.
+    private var examMark: Markup? {
+        live.session.withholdsVerdicts ? " data-exam=\"\(live.session.journal.lines.count)\"" : nil
     }
 
     private var helpScript: Markup { "<script type=\"module\" src=\"\(url: PageFiles.address("help.js"))\"></script>" }
@@ -153,7 +160,7 @@ final class LabPage {
         return """
             <nav class="places" id="places" aria-label="Sections of this page">
               <a href="#text">Text</a>
-              <a href="#tasks">\(address.isSandbox ? "Start" : "To do")\(if: !verdicts.isEmpty, count)</a>
+              <a href="#tasks">\(address.isSandbox ? "Start" : "To do")\(if: !verdicts.isEmpty && !live.session.withholdsVerdicts, count)</a>
               \(if: live.session.step.dashboard != nil, ##"<a href="#sandbox">Charts</a>"##)
               \(if: earlierStep == nil && !live.session.step.exercises.isEmpty, ##"<a href="#editors">Editor</a>"##)
               <a href="#shell">Shell</a>
@@ -201,7 +208,7 @@ final class LabPage {
     }
 
     private(set) lazy var hiddenParts: HiddenParts? =
-        isReadOnly || isOnCopy || earlierStep != nil
+        isReadOnly || isOnCopy || earlierStep != nil || live.session.isDeferred
         ? nil : HiddenParts(in: live.session, cards: preparedStep.cards, verdicts: shownVerdicts, stage: stage)
 
     private(set) lazy var puzzle: PuzzleProgress? = isReadOnly ? nil : PuzzleProgress(live, visitor: visitor)

@@ -208,6 +208,7 @@ struct LabRoutes: Sendable {
             page.course = course ?? courses.first { $0.labs.contains { $0.lab.name == address.lab } }
             // Without them, the next save is a conflict, which shows the draft.
             page.drafts = (try? visit.attempt.drafts(of: live)) ?? []
+            page.codeDrafts = (try? visit.attempt.codeDrafts(of: live)) ?? []
             page.driverPort = visit.driverPort
             page.sceneLayout = page.isDemo ? .narrow : visit.sceneLayout
             let (lab, now): (Lab, Int64) = (live.session.plan.lab, WallTime.now())

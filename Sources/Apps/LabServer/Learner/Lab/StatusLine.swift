@@ -56,6 +56,7 @@ struct StatusLine {
     /// The status after a check that did not just pass the step.
     private var checkResult: String {
         let session = page.live.session
+        if session.isDeferred { return Self.tasksDone(session.checkedTasks) }
         guard session.hasPassed(step: session.stepNumber) else { return "This step has not passed yet." }
         let earned = session.points(ofStep: session.stepNumber).points
         return "You have \(page.pointsText(earned, of: session.step.points)) for this step."
@@ -63,7 +64,7 @@ struct StatusLine {
 
     /// The step's progress, and what to do next once nothing is missing.
     private var progress: String {
-        guard !page.address.isSandbox else { return "" }
+        guard !page.address.isSandbox, !page.live.session.isDeferred else { return "" }
         let (session, verdicts) = (page.live.session, page.live.currentVerdicts)
         if session.scenarioWarning != nil { return "" }
         let isLast = session.stepNumber == session.plan.steps.count
@@ -94,6 +95,7 @@ struct StatusLine {
         case .gaveUp(let step): "Step \(step) given up."
         case .entered(let step): "Started step \(step)."
         case .finished: "Lab complete."
+        case .answered where page.live.session.isDeferred: "Answer saved."
         case .answered(_, let isCorrect, _): isCorrect.map { $0 ? "Correct." : "Incorrect." } ?? "Prediction recorded."
         case .undone(let inputs): Self.short("Undone: \(inputs.joined(separator: ", ")).")
         case .tried(let result, _): result.sentences

@@ -1,3 +1,4 @@
+import Classroom
 import LabEngine
 import LabFormat
 import LabHosting
@@ -35,6 +36,8 @@ struct StepButtons {
 
     private var buttons: Markup {
         if page.earlierStep != nil { return link("Back to step \(session.stepNumber)", to: page.address.path()) }
+        if session.withholdsVerdicts { return examButtons }
+        if session.isDeferred { return link("All parts", to: page.visitor.enrolment?.sitting?.path ?? "/") }
         if session.plan.mode == .demo {
             return """
                 \(button("Back", .back, isMain: false))
@@ -54,6 +57,23 @@ struct StepButtons {
             \(if: page.live.shown.session.canRestart, restart)
             \(if: hasEnded || !isCheckDue, nextButton)
             \(if: isCheckDue, button("Check", .check, isMain: true))\(if: remaining > 0, runButton)
+            """
+    }
+
+    /// Next always works, after a confirmation.
+    private var examButtons: Markup {
+        let left = page.limits.checksLeft(in: session) ?? 0
+        let check: Markup = """
+            <button name="do" value="check" aria-label="Check" aria-describedby="checks-left"\(if: left == 0, " disabled")>Check<span
+              id="checks-left">, \(left) left</span></button>
+            """
+        let remaining = session.remainingCommands.count
+        return """
+            \(if: session.canUndo, #"<button name="do" value="undo">Undo</button>"#)
+            \(if: session.canRestart, restart)
+            \(if: !session.checkedTasks.isEmpty && page.limits.checksPerStep != 0, check)
+            \(if: remaining > 0, button("Run \(counted(remaining, "command"))", .runRemaining, isMain: false))
+            \(isLastStep ? link("All parts", to: page.address.path(FinishRoutes.part)) : LeaveStep(page: page).markup())
             """
     }
 

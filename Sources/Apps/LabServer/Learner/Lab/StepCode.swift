@@ -100,7 +100,8 @@ struct StepCode {
         let file: Markup = "<p class=\"file\">\(fill.file)</p><pre translate=\"no\"><code>\(pieces)</code></pre>"
         guard isCurrent else { return file }
         let button: Markup = #"<button name="do" value="fill" aria-label="Save \#(fill.file)">Save</button>"#
-        return "\(page.form(style: "document", "\(file)\(button)"))\(fill.blanks.map(help))"
+        return
+            "\(page.form(style: page.live.session.withholdsVerdicts ? "document autosave" : "document", "\(file)\(button)"))\(fill.blanks.map(help))"
     }
 
     private func field(_ number: Int) -> Markup {

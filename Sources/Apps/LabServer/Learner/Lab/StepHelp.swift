@@ -34,6 +34,7 @@ struct StepHelp {
 
     /// Collapsed, so that a stray click cannot cost points.
     var stuckOptions: Markup? {
+        guard !session.isDeferred else { return nil }
         guard session.plan.mode.counts, !session.hasEnded(step: session.stepNumber), !session.step.isReading else {
             return nil
         }
@@ -76,6 +77,7 @@ struct StepHelp {
 
     /// Nil if the step has not ended.
     func debrief(ofStep number: Int) -> Markup? {
+        if session.isDeferred { return examResult(ofStep: number) }
         guard session.hasEnded(step: number) else { return nil }
         let debrief: Debrief? = session.debrief(ofStep: number, allowsSolutions: page.limits.allowsSolutions)
         let explanation: Markup? = debrief?.explanation.map(prose.blocks)
@@ -92,13 +94,27 @@ struct StepHelp {
             return callout(
                 title, id: "debrief", "<p>Its solution will appear here once the solutions are released.</p>")
         }
+        return callout(title, id: "debrief", solution(in: debrief))
+    }
+
+    /// Once the exam is released, the step's points and its solution.
+    private func examResult(ofStep number: Int) -> Markup? {
+        guard !page.isReadOnly, page.limits.allowsSolutions else { return nil }
+        let earned = session.points(ofStep: number)
+        let end = number == session.stepNumber ? session : page.endOfShownStep?.session
+        return callout(
+            "Step \(number): \(page.pointsText(earned.points, of: earned.of))", id: "debrief",
+            end.map { solution(in: $0.answerKey) } ?? "")
+    }
+
+    private func solution(in debrief: Debrief) -> Markup {
         let solutions: [Markup] = debrief.solutions.map {
             "<p>This is how to solve it:</p>\(ProseMarkup.code($0.text, language: $0.language))"
         }
         let answers: [Markup] = debrief.answers.map {
             "<p>\(prose.inline($0.question)) <strong>\(prose.inline($0.text))</strong></p>"
         }
-        return callout(title, id: "debrief", "\(solutions)\(answers)\(explanation)")
+        return "\(solutions)\(answers)\(debrief.explanation.map(prose.blocks))"
     }
 
     private func review(_ risks: [ReviewedRisk]) -> Markup? {

@@ -32,10 +32,14 @@ struct StepText {
                     "<p>\(offer)</p>\(Markup.submit(LabAction.Kind.newEdition, "Move to the new edition", style: "small"))"
                 ))
         }
+        if page.live.session.startsFromSolution(step: number) {
+            notices.append(
+                "<p>This step starts from the solved state of step \(number - 1), not from your sandbox.</p>")
+        }
         let minutes: Markup = step.minutes > 0 ? " · about \(step.minutes) min" : ""
         let place = plan.lab.isPuzzle ? "Puzzle" : "Step \(number) of \(plan.steps.count)"
         let position: Markup = page.address.isSandbox ? "Starting point" : "\(place)\(minutes)"
-        let showsCards: Bool = help != nil && !page.isReadOnly
+        let showsCards: Bool = help != nil && !page.isReadOnly && !page.live.session.isDeferred
         let hasEnded = page.live.session.hasEnded(step: number) && !page.isRepeatingStep
         let hidden = page.hiddenParts?.names.joined(separator: " ") ?? ""
         let marks: Markup = " data-cards=\"\(String(page.address.path().dropFirst()))\"\(if: hasEnded, " data-ended")"
@@ -116,6 +120,8 @@ struct StepText {
         case .shell(let shell): "\(guide(shell))\(StepCode(page: page, isCurrent: isCurrent).commands(shell))"
         case .given(let source, let summary): given(source, summary: summary)
         case .fill(let fill): StepCode(page: page, isCurrent: isCurrent).file(fill)
+        case .quiz(let quiz) where page.live.session.isDeferred:
+            ExamQuestion(page: page, quiz: quiz, step: number).markup()
         case .quiz(let quiz) where page.live.session.waitingQuizzes(inStep: number).contains(quiz.number):
             "<p class=\"dim waiting-question\">Question \(quiz.number): \(quiz.waitingNote)</p>"
         case .quiz(let quiz):

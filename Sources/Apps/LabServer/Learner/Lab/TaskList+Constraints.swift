@@ -32,7 +32,7 @@ extension TaskList {
     /// Offers Restart if the learner's next answer would be added to the one that has just failed.
     var budgetNotice: Markup? {
         let session = page.live.session
-        guard !page.isReadOnly, !page.isOnCopy, page.live.exchanges.last?.isCheck ?? false,
+        guard !page.isReadOnly, !page.isOnCopy, !session.isDeferred, page.live.exchanges.last?.isCheck ?? false,
             let budget = session.usedBudget(in: page.shownVerdicts)
         else { return nil }
         return page.form(

@@ -20,6 +20,7 @@ struct TaskList {
     func markup() -> Markup {
         let buttons: Markup = page.isReadOnly ? "" : StepButtons(page: page).markup()
         let notice: Markup? = ScenarioNotice(page)?.markup ?? limitNotice
+        if page.earlierStep == nil, session.withholdsVerdicts { return examMarkup(notice: notice, buttons: buttons) }
         guard page.earlierStep == nil, !page.shownVerdicts.isEmpty else {
             return "<div id=\"tasks\">\(notice)\(buttons)</div>"
         }
@@ -64,9 +65,10 @@ struct TaskList {
         return session.showsAdvice ? first(\.advice) : nil
     }
 
-    private var dueWait: Markup? {
+    var dueWait: Markup? {
         guard let span = session.step.wait, let command = session.step.waitCommand, !page.isReadOnly,
-            verdicts.contains(where: { $0.part == .check && !$0.holds }), page.live.shown.session.isWaitDue,
+            session.withholdsVerdicts || verdicts.contains(where: { $0.part == .check && !$0.holds }),
+            page.live.shown.session.isWaitDue,
             !session.showsAdvice
         else { return nil }
         return page.form(
@@ -78,7 +80,7 @@ struct TaskList {
     }
 
     /// tries.js shows it while the controls differ from those of the last try.
-    private var untriedNotice: Markup? {
+    var untriedNotice: Markup? {
         guard let controls = session.step.controls, !controls.isInstant, !page.isReadOnly else { return nil }
         return """
             <p id="untried">The tasks and Check do not know your new settings yet. \
@@ -93,7 +95,7 @@ struct TaskList {
     /// A question is a card, so the list only mentions it when nothing else is missing.
     private var questions: Markup? {
         let open: [Int] = page.shownVerdicts.openQuestions
-        guard verdicts.allSatisfy({ $0.holds || $0.part == .goal }) else { return nil }
+        guard !session.isDeferred, verdicts.allSatisfy({ $0.holds || $0.part == .goal }) else { return nil }
         guard let first = open.first else {
             let unwritten = session.unwritten(in: session.step)
             return unwritten.first.map {
@@ -106,6 +108,10 @@ struct TaskList {
     private var state: Markup? {
         if page.isOnCopy { return #"<p class="tag warn">On the copy</p>"# }
         guard session.plan.mode.counts, page.address.review?.hidesName != true else { return nil }
+        if session.isDeferred {
+            let earned = session.points(ofStep: session.stepNumber)
+            return "<p class=\"tag\">\(page.pointsText(earned.points, of: earned.of))</p>"
+        }
         if session.hasPassed(step: session.stepNumber) {
             let earned = session.points(ofStep: session.stepNumber)
             return "<p class=\"tag good\">Passed, \(page.pointsText(earned.points, of: earned.of))</p>"
@@ -165,7 +171,7 @@ struct TaskList {
             """
     }
 
-    private func title(of verdict: Verdict) -> Markup {
+    func title(of verdict: Verdict) -> Markup {
         guard let exercise = session.step.exercises.first(where: { $0.taskID == verdict.id }) else {
             return "<span class=\"title\">\(page.prose.title(verdict.markdown))</span>"
         }

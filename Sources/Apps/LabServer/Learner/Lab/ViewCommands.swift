@@ -64,6 +64,8 @@ struct ViewCommands: Sendable {
             ViewOutput(
                 lines: ["\(submitInstructions) It holds your best attempt."],
                 link: ("Download submission", SubmissionRoutes.labPart))
+        case "status" where session.withholdsVerdicts, "scene" where session.withholdsVerdicts:
+            .failure("This command is not available until the exam is released.")
         case "clear": ViewOutput(lines: ["The shell is cleared when the next step starts."])
         case "text" where argument.isEmpty: ViewOutput(lines: ["The step's text is on this page."])
         case "edit": .failure(":edit only works in shardlab run. Here, an exercise has its editor on the page.")

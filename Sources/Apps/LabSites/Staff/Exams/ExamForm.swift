@@ -13,7 +13,7 @@ struct ExamForm {
     }
 
     enum Field: String {
-        case title, lab, opens, due, minutes, released
+        case title, lab, opens, due, minutes, checks, released
         case startCode = "start-code"
     }
 
@@ -31,17 +31,23 @@ struct ExamForm {
     }
 
     var storedLabs: [String] { stored.map { schedule.labs(in: $0.id) } ?? [] }
+    /// False for an exam that keeps the scoring of an earlier release.
+    var limitsChecks: Bool { storedRules.map { $0.checksPerStep != nil } ?? true }
     private var storedRules: Assignment? { stored.flatMap { schedule.rules(of: $0.id) } }
 
     /// The fields as they are stored, or as a new exam starts.
     var storedFields: [(String, String?)] {
         guard let stored, let rules = storedRules else {
-            return [(Field.minutes.rawValue, String(Self.defaultMinutes)), (Field.startCode.rawValue, "on")]
+            return [
+                (Field.minutes.rawValue, String(Self.defaultMinutes)), (Field.startCode.rawValue, "on"),
+                (Field.checks.rawValue, String(Exam.defaultChecks)),
+            ]
         }
         let dates = request.dates
         let fields: [(Field, String?)] = [
             (.title, request.catalogue.title(of: stored.id, in: schedule)), (.opens, rules.opens.map(dates.fieldValue)),
             (.due, rules.due.map(dates.fieldValue)), (.minutes, rules.minutes?.description),
+            (.checks, rules.checksPerStep?.description),
             (.startCode, stored.startCode.map { _ in "on" }), (.released, rules.solutions == .open ? "on" : nil),
         ]
         return fields.map { ($0.rawValue, $1) }
@@ -140,6 +146,12 @@ struct ExamForm {
             throw SiteError(.badRequest, "Enter a time limit.")
         }
         rules.minutes = minutes
+        if limitsChecks, let text = request.fields[Field.checks.rawValue] {
+            guard let checks = Int(text), Exam.checksRange.contains(checks) else {
+                throw SiteError(.badRequest, "Enter 0 to \(Exam.checksRange.upperBound) Checks per step.")
+            }
+            rules.checksPerStep = checks
+        }
         let isReleased = request.fields[Field.released.rawValue] != nil
         if isReleased != (rules.solutions == .open) { rules.setReleased(isReleased) }
     }

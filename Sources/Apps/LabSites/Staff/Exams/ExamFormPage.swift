@@ -86,10 +86,15 @@ struct ExamFormPage {
             <input type="number" min="\(minutes.lowerBound)" max="\(minutes.upperBound)"\(attributes(.minutes, "Time limit"))><span
               class="dim">minutes for all labs together</span>
             """
+        let checks: Markup = """
+            <input type="number" min="0" max="\(Exam.checksRange.upperBound)" required\(attributes(.checks, "Checks per step"))><span
+              class="dim">Nothing else gives a verdict</span>
+            """
         let release = Markup.rule("Release", box(.released, "Learners can review their work, with solutions"))
         return [
             .rule("Title", "<input required\(attributes(.title, "Title"))>"),
             .rule("Opens", date(.opens, "Opens")), .rule("Closes", date(.due, "Closes")), .rule("Time limit", limit),
+            form.limitsChecks ? .rule("Checks per step", checks) : "",
             .rule("Start code", box(.startCode, "Required to start; you show it in the room")),
         ] + (form.stored == nil ? [] : [release])
     }

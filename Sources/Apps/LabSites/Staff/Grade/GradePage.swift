@@ -132,9 +132,13 @@ struct GradePage {
               \(Markup.submit($0, $0 == .accept ? "Accept" : "Stop accepting", style: "small"))</form>
             """
         }
+        var counts = ""
+        if work.attempt.header.scoring == .deferred, let checks = work.status.checks, let undos = work.status.undos {
+            counts = "\(note.isEmpty ? "" : ", ")\(counted(checks, "Check")), \(counted(undos, "Undo"))"
+        }
         return """
             <li><span><a href="\(url: path)">\(counted(work.status.points, "point")), started \(request.dates.text(work.attempt.began))</a> <span
-              class="dim">\(note)</span></span>\(canChange ? form : nil)</li>
+              class="dim">\(note)\(counts)</span></span>\(canChange ? form : nil)</li>
             """
     }
 

@@ -64,7 +64,8 @@ extension Benchmark {
         case .capacity: [try capacity(setup)]
         case .tries: try BenchStore.with { try TryCost(program: setup.program, store: $0).results }
         case .incidents: try BenchStore.with { try IncidentCost(program: setup.program, store: $0).results }
-        case .typing: [try BenchStore.with { try TypingClass.result(setup, store: $0) }]
+        case .typing:
+            try TypingClass.allCases.map { field in try BenchStore.with { try field.result(setup, store: $0) } }
         case .exam: [try BenchStore.with { try ExamStart.result(setup, store: $0) }]
         case .paced: try BenchStore.with { try PacedLesson.results(setup, store: $0) }
         case .room: try BenchStore.with { try Room.results(setup, store: $0) }

@@ -4,8 +4,10 @@ import LabLibrary
 import Storage
 import SystemIO
 
-/// A class in a timed exam, in which everybody is typing a written answer.
-enum TypingClass {
+/// A class in a timed exam, in which everybody is typing into the same kind of field.
+enum TypingClass: CaseIterable {
+    case writtenAnswer, editor
+
     private static let lab = "bench/essay"
     private static let path = "/labs/\(lab)"
     private static let labText = """
@@ -17,11 +19,21 @@ enum TypingClass {
         sandbox: { shards: 2 }
         ---
 
+        ```shell setup
+        db.keys.insertOne({ _id: 1 })
+        ```
+
         ## Explain
 
         ```step
         minutes: 30
-        points: 0
+        ```
+
+        ```exercise points=5 "All keys"
+        ```
+
+        ```exercise answer
+        db.keys.find()
         ```
 
         ```quiz points=10
@@ -34,38 +46,44 @@ enum TypingClass {
     private static let saves = 15
     private static let secondsBetweenSaves = 2.0
 
-    static func result(_ setup: ServeSetup, store: BenchStore) throws -> BenchResult {
-        let file: URL = store.folder.appending(path: "labs/\(lab).md")
+    private var size: Int { self == .editor ? 300 : 500 }
+    /// The part of the lab's URL that takes the drafts.
+    private var part: String { self == .editor ? "code" : "draft" }
+
+    func result(_ setup: ServeSetup, store: BenchStore) throws -> BenchResult {
+        let file: URL = store.folder.appending(path: "labs/\(Self.lab).md")
         try FileManager.default.createDirectory(at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
-        try Data(labText.utf8).write(to: file)
+        try Data(Self.labText.utf8).write(to: file)
         let server = try ServeProcess(program: setup.program, store: store, folder: store.folder)
         defer { server.stop() }
-        let learners = try startExam(for: setup.scaled(500), at: server, store: store)
+        let learners = try startExam(for: setup.scaled(size), at: server, store: store)
         let clients = try learners.map { _ in try ServeClient(port: server.port) }
         let (start, cpuAtStart) = (ContinuousClock.now, server.processes.cpuSeconds)
         let saved = try Array(learners.indices).mapInThreads { number -> Bool in
-            let due = start + .seconds(secondsBetweenSaves * Double(number) / Double(learners.count))
+            let due = start + .seconds(Self.secondsBetweenSaves * Double(number) / Double(learners.count))
             clients[number].signIn(learners[number].token)
-            return (try? write(to: learners[number].url, clients[number], number: number, from: due)) != nil
+            return (try? Self.write(to: learners[number].url, clients[number], number: number, from: due)) != nil
         }
         guard !saved.contains(false) else {
             throw PlainError("The benchmarked server did not save every draft.", kind: .bug)
         }
         // Dividing by the planned time keeps a server that falls behind from looking cheaper.
-        let cores = (server.processes.cpuSeconds - cpuAtStart) / (Double(saves) * secondsBetweenSaves)
+        let cores = (server.processes.cpuSeconds - cpuAtStart) / (Double(Self.saves) * Self.secondsBetweenSaves)
+        let field = self == .editor ? "the text of an editor" : "a written answer"
         return BenchResult(
-            name: "serve-typing", value: cores, unit: "cores", better: .lower, wanted: 0.25,
+            name: self == .editor ? "serve-typing-code" : "serve-typing", value: cores, unit: "cores", better: .lower,
+            wanted: self == .editor ? 0.1 : 0.25,
             conditions: Conditions.with(
                 "CPU time of the server and its workers per second, while \(learners.count) learners in a timed exam "
-                    + "each save a written answer of up to \(WrittenQuestion.maxWords) words every two seconds"))
+                    + "each save \(field) of up to \(WrittenQuestion.maxWords) words every two seconds"))
     }
 
     /// Returns each learner's cookie, and the URL to which their page sends drafts.
-    private static func startExam(for count: Int, at server: ServeProcess, store: BenchStore) throws
+    private func startExam(for count: Int, at server: ServeProcess, store: BenchStore) throws
         -> [(token: String, url: String)]
     {
-        let problem = PlainError("The benchmarked server does not save drafts of written answers.")
-        let essay = try PlayableLab.edition(LabSearchPath(from: store.folder).texts(of: lab)).lab
+        let problem = PlainError("The benchmarked server does not save drafts.")
+        let essay = try PlayableLab.edition(LabSearchPath(from: store.folder).texts(of: Self.lab)).lab
         let exam = try ExamStart.setExam(of: [essay], code: nil, at: server, store: store)
         let client = try ServeClient(port: server.port)
         client.usesScripts = false
@@ -73,8 +91,8 @@ enum TypingClass {
             client.signOut()
             let token: String = try client.join("learner \(number)")
             _ = try client.post(exam, [])
-            let page = String(decoding: try client.page(path).body, as: UTF8.self)
-            guard let url = page.split(separator: "\"").first(where: { $0.hasPrefix("\(path)/draft?") }) else {
+            let page = String(decoding: try client.page(Self.path).body, as: UTF8.self)
+            guard let url = page.split(separator: "\"").first(where: { $0.hasPrefix("\(Self.path)/\(part)?") }) else {
                 throw problem
             }
             return (token, url.replacingOccurrences(of: "&amp;", with: "&"))
@@ -91,7 +109,7 @@ enum TypingClass {
             Thread.sleep(forTimeInterval: max((due - ContinuousClock.now) / .seconds(1), 0))
             let length: Int = number * 37 % (WrittenQuestion.maxWords - 2 * saves) + 2 * (save + 1)
             let text: String = (0..<length).map { words[$0 % words.count] }.joined(separator: " ")
-            try client.save(text, at: "\(url)&base=\(base)&writer=\(number)&sequence=\(save + 1)")
+            try client.save(text, at: "\(url)&inputs=0&base=\(base)&writer=\(number)&sequence=\(save + 1)")
             base = AttemptStatus.Written.digest(of: text)
             if save == number % saves { _ = try client.page("\(path)/time") }
         }

@@ -1,4 +1,5 @@
 import LabEngine
+import LabHosting
 import LabMarkup
 import LabShell
 import LabViews
@@ -76,7 +77,7 @@ struct EffectMarkup {
         switch isCorrect {
         case true?: "<p class=\"done\">Correct.</p>"
         case false?: "<p class=\"error\">Incorrect.</p>"
-        case nil: "<p>Prediction recorded.</p>"
+        case nil: page.live.session.isDeferred ? "<p>Answer saved.</p>" : "<p>Prediction recorded.</p>"
         }
     }
 }

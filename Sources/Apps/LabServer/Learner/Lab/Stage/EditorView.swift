@@ -46,9 +46,7 @@ struct EditorView {
 
     private func markup() -> Markup {
         let result = session.lastResult(of: exercise).map(page.limits.visible)
-        let state =
-            result.map { $0.isCorrect ? "correct" : $0.hasError ? "error" : $0.isUnfinished ? "unfinished" : "wrong" }
-            ?? "new"
+        let state = result.map(state) ?? "new"
         let pipeline = result.flatMap { PipelineView($0, in: session) }
         let hint: Markup? = result?.hint.map {
             "<p class=\"result-hint\"><b>Hint:</b> \($0)</p>"
@@ -63,6 +61,23 @@ struct EditorView {
             <div class="result-notes">\(hint)\(notes)</div>
             <div class="result-body">\(output(result?.output ?? ""))\(ChangeTable.markup(changes(result), followedBy: tables(result)))\(pipeline?.markup())</div>
             </section>
+            """
+    }
+
+    private func state(of result: ExerciseResult) -> String {
+        if result.hasError { return "error" }
+        if session.withholdsVerdicts { return "ran" }
+        if result.isCorrect { return "correct" }
+        return result.isUnfinished ? "unfinished" : "wrong"
+    }
+
+    /// In an exam, where exam.js saves the text, and what it has saved.
+    private var draftAttributes: Markup? {
+        guard session.withholdsVerdicts, let attempt = page.live.savedID else { return nil }
+        let query = [("attempt", "\(attempt)"), ("step", "\(session.stepNumber)"), ("number", "\(number)")]
+        let saved = page.codeDrafts.first { $0.exercise == number }.map { LabAddress.encoded($0.text) }
+        return """
+             data-code-url="\(url: page.address.path(CodeDraftRoutes.part, query))"\(saved.map { " data-saved=\"\($0)\"" })
             """
     }
 
@@ -85,8 +100,8 @@ struct EditorView {
             <div class="code-field"><div class="code-layers" aria-hidden="true" data-keep></div>
             <textarea id="code-\(number)" name="code" rows="\(rows)" autocomplete="off" autocapitalize="off" autocorrect="off"
               spellcheck="false" translate="no" aria-describedby="verdict-\(number)" data-starter="\(starter)"\(exercise.file.map { " data-file=\"\($0)\"" })
-              \(errorLine.map { " data-error-line=\"\($0)\"" })>\("\n" + code)</textarea></div>
-            <div class="editor-buttons">\(if: !page.isReadOnly, run)<span class="about">
+              \(draftAttributes)\(errorLine.map { " data-error-line=\"\($0)\"" })>\("\n" + code)</textarea></div>
+            <div class="editor-buttons">\(if: !page.isReadOnly, run)\(if: session.withholdsVerdicts, #"<span class="save-state" data-keep></span>"#)<span class="about">
             <label for="code-\(number)" id="code-label-\(number)"><span class="visually-hidden">Code: </span>\(page.prose.plain(exercise.title))</label>
             \(exercise.file == nil ? test : nil)</span>\(if: !page.isReadOnly, reset)</div>
             """)
@@ -102,6 +117,7 @@ struct EditorView {
         {
             return .text(refusal.pageText)
         }
+        if session.withholdsVerdicts { return "The last text in the editor counts. Running it is free." }
         return "\(exercise.file == nil ? "Run your code" : "Test your file") as often as you like. It costs no points."
     }
 

@@ -22,6 +22,7 @@ struct GradedResult {
         guard page.earlierStep == nil, page.still == nil, page.goal == nil, session.scenarioWarning == nil else {
             return nil
         }
+        guard !session.withholdsVerdicts else { return nil }
         let isTry = session.state.tries.current != nil
         let run: ShownRun? = page.checkPicture?.run
         if run == nil, session.showsAdvice || isTry, let rule = page.shownVerdicts.firstBrokenRule {

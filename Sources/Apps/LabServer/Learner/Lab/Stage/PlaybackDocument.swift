@@ -54,6 +54,8 @@ struct PlaybackDocument {
             && frame.scene.headlines == previous.scene.headlines
         let event = frame.event.map { #" data-event="\#($0.isFailure ? "failure" : "normal")""# as Markup }
         let decided: [String] = playback.decidingTimes.filter { $0.value <= frame.time }.keys.sorted().map { "\($0)" }
+        let caption = stage.hidesCaption ? "" : frame.event?.sentence ?? frame.scene.caption
+        let isFailing = !stage.hidesCaption && frame.event == nil && frame.scene.captionIsFailure
         let quantities = frame.goals.map { goal -> Markup in
             let isMeasured: Bool = goal.figure != nil
             return """
@@ -63,7 +65,7 @@ struct PlaybackDocument {
         return """
             <div class="frame" data-time="\(Figure.decimal(frame.time))"
               data-clock="\(Figure.timeOfDay(seconds: Int64(frame.time)))"
-              data-caption="\(frame.event?.sentence ?? frame.scene.caption)" data-decided="\(decided.joined(separator: " "))"\(event)\(if: frame.event == nil && frame.scene.captionIsFailure, " data-failing")\(if: isSteady, " data-steady")>
+              data-caption="\(caption)" data-decided="\(decided.joined(separator: " "))"\(event)\(if: isFailing, " data-failing")\(if: isSteady, " data-steady")>
               \(drawing)\(quantities)
             </div>
             """

@@ -19,7 +19,7 @@ struct StageView {
 
     /// What fills the stage: the scene, or the dashboard, chart or table that replaces it.
     private struct Content {
-        let caption: String
+        var caption: String
         let picture: Markup
         let tools: Markup
         var isFailure = false
@@ -97,7 +97,7 @@ struct StageView {
         let (rendered, frame) = (page.drawnScene.rendered, page.still?.frame)
         let scene = frame?.scene ?? page.stage.scene
         let tools: Markup = page.checkPicture != nil ? "" : "\(chooser)\(if: isEditable, "\(goalLink)\(copyButton)")"
-        return Content(
+        var content = Content(
             caption: page.goal == nil ? frame?.event?.sentence ?? scene.caption : Self.goalCaption,
             picture: rendered.markup, tools: tools,
             isFailure: page.goal == nil && frame?.event?.isFailure ?? scene.captionIsFailure,
@@ -106,6 +106,14 @@ struct StageView {
                 "\(if: page.result != nil, "<p>At this moment: \(scene.caption)</p>")\(page.drawnScene.tables)\(playbackTables)"
             ),
             menus: "\(page.isReadOnly ? [] : rendered.parts.map { PartMenu(page: page, part: $0).markup() })")
+        guard page.stage.hidesCaption else { return content }
+        content.caption = session.showsCheckedScene ? checkedSceneCaption : ""
+        content.isFailure = false
+        return content
+    }
+
+    private var checkedSceneCaption: String {
+        session.checksInStep > 0 ? "The scene at your last Check." : "The scene at the start. Only a Check redraws it."
     }
 
     /// A check's run has only the goal of that check, but other tasks may grade its figures too.
