@@ -273,7 +273,7 @@ def test_a_rehearsal_compares_the_balancer_with_resharding(program, export):
         (3000, "--size=9GB", "exactly one --key"),
         (3000, "--key=tenant", "Give it in --size"),
         (3000, "--key=tenant --size=1kB", "Give the size of the whole collection"),
-        (1999, "--key=tenant --size=9GB", "Export at least 2,000 documents."),
+        (1999, "--key=tenant --size=9GB", "Export at least 2000 documents."),
         (3000, "--key=tags --size=9GB", "Choose another"),
         (3000, "--key=tenant --size=9GB --shards=21", "at most 20 shards"),
         (3000, "--key=tenant --size=9GB --rate=0", "from 1 to 1,000,000"),
