@@ -49,7 +49,7 @@ struct RehearsalView: Sendable {
             let time = Figure.span(minutes: Int64((frame.seconds / 60).rounded(.up)))
             return """
                 <figure\(if: index < frames.count - 1, " hidden")>
-                  <figcaption><b>\(RehearsalText.name(of: frame.method))</b> after \(time) <span class="dim">Document counts are those of the sample.</span></figcaption>
+                  <figcaption><b>\(RehearsalText.name(of: frame.method))</b> after \(time). <span class="dim">Document counts are those of the sample.</span></figcaption>
                   \(RenderedScene(frame.scene, options: options).markup)
                 </figure>
                 """
