@@ -65,7 +65,7 @@ def test_a_guess_is_named_with_its_override(load):
         (DUMP + bytes(8), "Document 4, which starts at byte 78, is damaged"),
         (DUMP + DUMP, "already used by document 1"),
         (gzip.compress(DUMP)[:30], "truncated or damaged at byte 30"),
-        (gzip.compress(bytes(1 << 20)) * 1000, "32 MiB after decompression"),
+        (gzip.compress(bytes(1 << 20)) * 1000, "256 MiB after decompression"),
         (b"\x6d\xe2\x99\x81" + DUMP, "without --archive"),
         (b"a,a[0]\n1,2", "line 2: `a` is both a column and"),
     ],
