@@ -170,14 +170,14 @@ def test_an_exam_withholds_the_run(browser, program):
         person.open(PATH)
         person.press("Check")
         person.type(":scene check")
-        assert NOTHING in person.text
+        assert "until the exam is released" in person.text
         person.open(PATH + "?check=1")
         assert "Pages are slow." in person.text and "check saw" not in person.text and "This test" not in person.text
         assert person.context.request.get(PATH + "/film?check=1").status == 404
         person.open(PATH + "?scene=requests")
         expect(person.page.locator("#scene-tabs, [data-scene=requests]")).to_have_count(0)
         person.type(":scene requests")
-        assert "withholds them for now" in person.text
+        assert "until the exam is released" in person.text
 
 
 BOTH = '```show "the calm"\nof: calm\n```\n\n```show "the rush"\nof: rush\n```\n'

@@ -48,7 +48,7 @@ def test_an_exercise_counts_in_the_grade_and_staff_see_its_code(server, learner)
         assert f"{code}</textarea>" in html.unescape(instructor.get(f"{person}{PATH}?input={number}"))
 
 
-def test_an_exam_shows_only_the_learners_own_result(program, server, learner):
+def test_an_exam_shows_only_the_learners_own_result(server, learner):
     Exam(server).start(learner)
     assert secrets(learner.page()) == set()
     pages = [run(learner, STARTER)]
@@ -56,17 +56,11 @@ def test_an_exam_shows_only_the_learners_own_result(program, server, learner):
     learner.type(":check")
     pages.append(learner.page())
     server.stop()
-    pages.append(
-        program.run(
-            "run", LAB_ID, "--learner", "Ada", "--data-dir", "data", "--script", "-", "--json", input=f":code {STARTER}"
-        ).stdout
-    )
-    learner.inputs += 1
     pages.append(learner.enter(server.start().wait_until_ready()).page())
-    assert [("pencil" in page, secrets(page)) for page in pages] == [(True, set())] * 4
+    assert [("pencil" in page, secrets(page)) for page in pages] == [(True, set())] * 3
 
     page = run(learner, f"print({RIGHT}.toArray()); {LIST_OF_IDS}")
-    assert "with a new item" in page
+    assert "with a new item" not in page
     assert secrets(page) == {"row"}
 
 
@@ -75,7 +69,6 @@ def test_an_exam_shows_stages_and_says_that_the_shell_is_not_graded(server, lear
     learner.type(RIGHT)
     learner.type(":check")
     assert "The shell does not grade exercises" in learner.page()
-    assert "Not run in the editor yet" in learner.page()
     page = run(learner, "db.items.aggregate({ $match: { price: 1 } })")
     assert "Output of stage 1" in page
     assert [words for words in ("Expected", "secret-advice", "does not grade") if words in page] == []

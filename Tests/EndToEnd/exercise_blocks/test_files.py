@@ -237,4 +237,6 @@ def test_an_exam_withholds_files(server, learner):
     pages = [learner.page(part) for part in ("", "?step=1")]
     pages += [learner.press("line", status=200, line=line).text for line in (":file", ":file 1")]
     pages += [learner.request("GET", f"{PATH}/file?{step}name=front.cfg").text for step in ("", "step=1&")]
-    assert [("httpchk" in page, "once the solutions are released" in page) for page in pages] == [(False, True)] * 6
+    assert not any("httpchk" in page for page in pages)
+    # No step of an exam passes, so an earlier one has no files.
+    assert all("once the solutions are released" in pages[index] for index in (0, 2, 3, 4))

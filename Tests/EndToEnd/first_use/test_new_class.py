@@ -200,14 +200,14 @@ def test_a_second_account_is_not_exported_until_staff_decide(server, instructor,
         upload_roster()
     # The older account must not win by taking the name.
     zed = Player(server.port).join(server, "Zed", listed="no")
-    sit(exam, Player(server.port).join(server, "Ann Lee"), ":answer 2", *SOLVE)
+    sit(exam, Player(server.port).join(server, "Ann Lee"), *SOLVE, ":answer 2")
     if not has_roster_first:
         upload_roster()
     Player(server.port).post(server.join_path, {"name": "Lee Ann"}, status=409)
     sit(exam, zed, *SOLVE)
     for name in ("Lee Ann", "Lee, Ann"):
         zed.post("/account", {"do": "rename", "name": name})
-        assert instructor.exported() == "6"
+        assert instructor.exported() == "4"
     assert "Second account: left out" in instructor.get(f"{CLASS}/grades")
     assert "Same person as Ann Lee?" in instructor.get(f"{CLASS}/people")
 
@@ -215,17 +215,17 @@ def test_a_second_account_is_not_exported_until_staff_decide(server, instructor,
     assert instructor.exported() == "8"
 
 
-@pytest.mark.parametrize(("counting", "grade"), [("Ann Lee", "6"), ("Ann Lee (lost link)", "8")])
+@pytest.mark.parametrize(("counting", "grade"), [("Ann Lee", "4"), ("Ann Lee (lost link)", "8")])
 def test_a_merge_asks_which_sitting_counts_and_previews_the_grade(server, instructor, ann, counting, grade):
     exam = Exam(instructor, LAB, title="The shop")
-    sit(exam, ann, ":answer 2", *SOLVE)
+    sit(exam, ann, *SOLVE, ":answer 2")
     sit(exam, Player(server.port).join(server, "Ann Lee", listed="lost-link"), *SOLVE)
     path = f"{CLASS}/people/{instructor.person('Ann Lee (lost link)')}"
     fields = {"do": "merge", "into": instructor.person("Ann Lee")}
     assert "Whose attempt counts?" in instructor.post(path, fields | {"confirmed": 1}, status=200).text
 
     preview = instructor.post(path, fields | {f"counts-{exam.id}": instructor.person(counting)}, status=200).text
-    assert re.findall(r'<td class="number">(\d) of 8', preview)[:3] == ["8", "6", grade]
+    assert re.findall(r'<td class="number">(\d) of 8', preview)[:3] == ["8", "4", grade]
     hidden = re.findall(r'type="hidden" name="(.*?)" value="(.*?)"', preview)
     instructor.post(path, {name: html.unescape(value) for name, value in hidden})
     assert instructor.grades(exam.id) == {"Ann Lee": grade}

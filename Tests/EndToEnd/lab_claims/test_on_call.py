@@ -219,7 +219,7 @@ def test_an_exam_names_no_case_and_offers_no_other(program):
         learner.post("/name", {"name": "Learner 07"})
         exam.start(learner)
         pages = []
-        for line in [":give-up yes", 'db.orders.createIndex({ total: 1 })', ":check", ":give-up yes", ":give-up yes"]:
+        for line in [":next", 'db.orders.createIndex({ total: 1 })', ":check", ":next", ":next"]:
             pages.append(learner.get(path))
             learner.post(path, {"do": "line", "line": line, "n": re.search(r'data-version="(\d+)"', pages[-1])[1]})
         pages += [learner.get(path), learner.get(exam.path)]

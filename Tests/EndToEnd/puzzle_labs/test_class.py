@@ -181,14 +181,14 @@ def test_an_exam_limits_attempts_and_withholds_its_results(program, server, inst
     ada.press("again")
     exam = Exam(instructor, PUZZLE)
     exam.start(ada)
-    assert "Finish this case first" in ada.press("line", None, line=":another").text
     case = ada.solve()
     assert "Another one" not in ada.page()
     version = ada.version()
-    for fields in [{"do": "line", "line": ":another"}, *[{"do": "again"}] * sample(3, 1000)]:
-        assert "allows 1 attempt" in ada.post(PATH, fields | {"n": version}, None).text
+    assert ":another is only available" in ada.press("line", None, line=":another").text
+    for _ in range(sample(3, 1000)):
+        assert "allows 1 attempt" in ada.post(PATH, {"do": "again", "n": version}, None).text
     typed = program.run("run", PUZZLE, "--learner", "Ada", "--data-dir", "data", "--script", "-", input=":another")
-    assert "allows 1 attempt" in typed.stdout
+    assert "Open it in a browser" in typed.stderr
     assert case_in(ada.page()) == case and sql(program, "SELECT COUNT(*) FROM class_attempt WHERE origin = 'exam'") == [(1,)]
 
     assert skills(instructor) == {"Ada": "not tried"} and "without hints" not in ada.page()

@@ -49,13 +49,17 @@ def test_exceptions_keep_their_grades(program, statements, grades):
     assert [rows["Learner A"], rows["Learner C"]] == grades
 
 
-def test_a_running_exam_keeps_its_clock_and_attempts(program):
+@pytest.mark.parametrize(("extra_minutes", "after_start", "added"), [(0, 0, 0), (5, 0, 5), (5, 20, 20)])
+def test_a_running_exam_keeps_its_clock_and_attempts(program, extra_minutes, after_start, added):
     minutes = (int(time.time()) - START) // 60 + 30
+    ends = START + 60 * (minutes + after_start) if after_start else "NULL"
+    granted = f"INSERT INTO exam_time SELECT 1, person, '{EXAM}', {extra_minutes}, {ends} {of_learner('B')}"
     rules = f"due = 4070908800, minutes = {minutes}, max_attempts = 2"
-    with upgraded(program, [f"UPDATE assignment SET {rules} WHERE lab = '{EXAM}'"]) as server:
+    with upgraded(program, [f"UPDATE assignment SET {rules} WHERE lab = '{EXAM}'", granted]) as server:
         learner = signed_in(server, FOLDER, "Learner B")
         before = int(time.time())
         left = int(learner.get(f"/labs/{EXAM}/time"))
-        assert before <= START + 60 * minutes - left <= time.time()
+        assert before <= START + 60 * (minutes + added) - left <= time.time()
         page = learner.get(f"/labs/{EXAM}")
         assert "Start this lab over" in page or "Another one" in page
+        assert "data-exam" not in page, "It keeps its scoring, and unlimited Checks."

@@ -1,4 +1,5 @@
 // Saves every answer on an exam's page as it changes: quizzes and blanks as inputs, and editors as drafts.
+import { openTab } from './page.js'
 import { setStatus } from './status.js'
 
 const typingPauseMs = 700
@@ -147,7 +148,7 @@ document.addEventListener('page:update', () => {
 document.addEventListener('beforetoggle', async ({ target, newState }) => {
   if (!target.matches('.leave-step') || newState !== 'open') return
   await saveAll()
-  document.dispatchEvent(new Event('refresh'))
+  openTab(target.closest('form').action)
 }, true)
 
 document.addEventListener('click', async (event) => {

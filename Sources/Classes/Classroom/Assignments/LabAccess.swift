@@ -126,8 +126,11 @@ package struct LabAccess: Sendable, Hashable, Codable {
     package func offersModelAnswers(now: Int64) -> Bool { offersSolutions(now: now) && !isGradedWithoutEnd }
 
     /// Whether an exam on the lab has yet to close for everybody. Until then no submission is offered, because it would
-    /// reveal its seed.
-    package func hasExam(now: Int64) -> Bool { now <= lastExamCloses ?? .min || isLocked(now: now) }
+    /// reveal its seed. One with deferred scoring lasts until its release, because a submission also has the points.
+    package func hasExam(now: Int64) -> Bool {
+        let withholdsPoints = learnerEnrolment?.assignment.checksPerStep != nil && !offersSolutions(now: now)
+        return now <= lastExamCloses ?? .min || isLocked(now: now) || withholdsPoints
+    }
 
     /// A lab's thumbnail shows its solved state.
     package func hidesThumbnail(now: Int64) -> Bool {

@@ -5,8 +5,8 @@ extension Session {
     func judge(_ text: String, _ expected: ExpectedAnswer, in quiz: QuizPlan) -> ExpectedAnswer.Judgement {
         func judged(_ text: String) -> ExpectedAnswer.Judgement {
             let judgement = expected.judge(text, question: quiz.ask, unit: quiz.unit, style: plan.lab.numberStyle)
+            if isDeferred, judgement != .right { return judge(inOtherNotation: text, expected, in: quiz) ?? judgement }
             guard judgement == .wrong else { return judgement }
-            if isDeferred { return isInOtherNotation(text, expected, in: quiz) ? .right : .wrong }
             return notationProblem(of: text, expected, in: quiz).map { .unreadable($0) } ?? .wrong
         }
         let whole = judged(text)
@@ -26,13 +26,20 @@ extension Session {
         return !isFraction && Set(NumberStyle.comma.readings(of: text)).count == 1
     }
 
-    /// Whether a text is the right number with a decimal comma, or the right percentage as a fraction.
-    private func isInOtherNotation(_ text: String, _ expected: ExpectedAnswer, in quiz: QuizPlan) -> Bool {
-        guard case .value(let value, let within) = expected, let number = value.double else { return false }
-        if expected.judge(text, question: quiz.ask, unit: quiz.unit, style: .comma) == .right { return true }
-        guard QuestionUnits(question: quiz.ask, declared: quiz.unit).asksForPercentage else { return false }
-        let share = ExpectedAnswer.value(.double(number / 100), within: within.map { $0 / 100 })
-        return [plan.lab.numberStyle, .comma].contains { share.judge(text, style: $0) == .right }
+    /// Reads a number with a decimal comma, or a percentage as a fraction. Nil if it is neither.
+    private func judge(inOtherNotation text: String, _ expected: ExpectedAnswer, in quiz: QuizPlan)
+        -> ExpectedAnswer.Judgement?
+    {
+        guard case .value(let value, let within) = expected, let number = value.double else { return nil }
+        if QuestionUnits(question: quiz.ask, declared: quiz.unit).asksForPercentage {
+            let share = ExpectedAnswer.value(.double(number / 100), within: within.map { $0 / 100 })
+            if [plan.lab.numberStyle, .comma].contains(where: { share.judge(text, style: $0) == .right }) {
+                return .right
+            }
+        }
+        // A wrong number must be as readable as the right one, or the request to correct it would be a verdict.
+        let withComma = expected.judge(text, question: quiz.ask, unit: quiz.unit, style: .comma)
+        return withComma.problem == nil ? withComma : nil
     }
 
     /// How to write a wrong number that was probably meant differently.

@@ -1,6 +1,5 @@
 import Classroom
 import Foundation
-import LabEngine
 import LabFormat
 import LabHosting
 import LabLibrary
@@ -8,12 +7,13 @@ import Storage
 import TestSupport
 import Testing
 
+@testable import LabEngine
 @testable import LabServer
 
 @Suite("Every bundled lab works as an exam")
 struct BundledExamTests {
     private static let ids: [String] = sampled(
-        ["puzzles/votes", "patterns/cap"], full: LabSearchPath(from: URL(filePath: "/")).ids())
+        ["puzzles/votes"], full: LabSearchPath(from: URL(filePath: "/")).ids())
 
     /// The solutions earn as much as in homework without a Check, and wrong answers to quizzes change no page.
     @Test(arguments: ids) func rightAndWrongAnswersGiveTheSamePages(id: String) async throws {

@@ -1,8 +1,11 @@
 import Classroom
 import Foundation
 import Grading
+import HTTPTypes
+import Hummingbird
 import LabEngine
 import LabHosting
+import NIOCore
 import SQLDatabase
 import Storage
 import StoreTestSupport
@@ -166,7 +169,7 @@ struct SittingTests {
         #expect(try lab.grade() == "8 of 63")
         #expect(try attempt.status.checks == 3)
         #expect(try attempt.status.undos == 1)
-        #expect(try await lab.managed.get(lab.gradePath).body.contains("3 Checks, 1 Undo"))
+        #expect(try await lab.managed.get(lab.gradePath).body.contains("3 Checks and 1 Undo"))
         try await lab.type(":next", ":check")
     }
 
@@ -179,6 +182,7 @@ struct SittingTests {
         try await answer(2, "")
         try await answer(1, "lemon")
         #expect(try await answer(2, "much").body.contains("Enter a number"))
+        #expect(try await !answer(2, "7,7").body.contains("Enter a number"))
         try await answer(2, "1,5")
         #expect(try lab.grade() == "3 of 63")
         for (code, points) in [(Self.rightQuery, 7), ("db.stock.find()", 3)] {
@@ -252,10 +256,12 @@ struct SittingTests {
     @Test func theReleaseShowsPointsAndVerdictsButChangesNothing() async throws {
         try await answer(1, "lemon")
         try await lab.type(Self.pear)
+        try lab.assign(.exam) { $0.due = WallTime.now() }
         try lab.endExamTime()
-        for path in ["/", lab.examPath] {
-            #expect(try await !lab.managed.get(path, as: lab.learner).body.contains("8 of 63"), "\(path)")
+        for path in ["/", "/courses/vaults", lab.examPath] {
+            #expect(try await !lab.managed.get(path, as: lab.learner).body.contains(/\b8( of |\/)63/), "\(path)")
         }
+        #expect(try await lab.get("/submission").status == 403)
         try lab.assign(.exam) { $0.solutions = .open }
         #expect(try await lab.managed.get(lab.examPath, as: lab.learner).body.contains("8 of 63"))
         let review = try await lab.get().body

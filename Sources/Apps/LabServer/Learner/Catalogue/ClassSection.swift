@@ -44,8 +44,12 @@ struct ClassSection {
         for var lab in listed where all[lab.id] == nil {
             guard let rules = schedule.assignment(of: lab.id), let source = catalogue.labs[lab.id] else { continue }
             let cutoffs: Cutoffs = grades[lab.id]?.cutoffs ?? schedule.cutoffs(of: lab.id, for: person.id)
+            let isWithheld = scheduled.exams.contains {
+                $0.exam.id == rules.exam && complete.withholdsPoints(of: $0, now: now)
+            }
+            let grade = isWithheld ? nil : grades[lab.id]
             var assigned = ListedLab.Assigned(
-                rules, cutoffs: cutoffs, grade: rules.isGraded ? grades[lab.id] : nil, dates: dates, now: now)
+                rules, cutoffs: cutoffs, grade: rules.isGraded ? grade : nil, dates: dates, now: now)
             assigned.isChosen = !rules.isImplicit || cutoffs.due != nil || rules.opens != nil
             assigned.isOpen = assigned.isOpen && !scheduled.hasEnded
             assigned.hasClassEnded = scheduled.hasEnded
@@ -61,11 +65,11 @@ struct ClassSection {
                 let omitted = rules.isGraded ? grades[lab.id]?.attemptsAgainstRules.map(\.id) ?? [] : []
                 lab.setProgress(
                     in: source,
-                    attempts: own.filter { !omitted.contains($0.attempt.id) }.map {
+                    attempts: own.filter { !isWithheld && !omitted.contains($0.attempt.id) }.map {
                         AttemptSummary(attempt: $0.attempt, status: $0.status)
                     })
             }
-            if rules.isGraded { lab.addWrittenPoints(of: source, grade: grades[lab.id]) }
+            if rules.isGraded { lab.addWrittenPoints(of: source, grade: grade) }
             lab.assigned = assigned
             lab.isOptional = false
             all[lab.id] = lab.unlockedIfChosen

@@ -22,7 +22,7 @@ struct SubmissionRoutes: Sendable {
     static let labPart = "submission"
     static let coursePart = "submissions"
     private static let duringExam = SiteError(
-        .forbidden, "A submission cannot be downloaded until the exam has closed. Your work is already handed in.")
+        .forbidden, "A submission cannot be downloaded until the exam is released. Your work is already handed in.")
 
     func add(to router: SiteRouter) {
         router.get("\(LabAddress.route)/\(Self.labPart)", for: .signedIn, skipping: .assignmentRules) {
