@@ -176,7 +176,7 @@ struct CaseSecretsTests {
         try lab.assign(.exam)
         try await lab.send(["do": "start"])
         #expect(try await lab.get("/film").status == 404)
-        try await lab.type(":give-up yes", "sh.addShard('extra')", ":check", ":next")
+        try await lab.type(":next", "sh.addShard('extra')", ":check", ":next")
         #expect(try await lab.get("?run=0&frame=40").body.contains("once the solutions are released"))
         #expect(try await lab.get("/film").status == 404)
         #expect(try await !lab.get().body.contains("Press Play"))

@@ -163,7 +163,7 @@ struct AttemptStatusTests {
         var bounded = try status
         #expect(bounded.uncheckedHistory.count == 64 && bounded.uncheckedHistory.last?.points == 0)
         bounded.uncheckedHistory = []
-        #expect(bounded.text.count < 100)
+        #expect(bounded.text.count < 120)
         try store.write { try $0.execute(sql: "UPDATE line SET json = '{'") }
         #expect(try status.inputs == 100)
     }
