@@ -98,7 +98,9 @@ final class FilledStore {
             INSERT INTO replaced_grade (class, person, lab, old_grade) VALUES (:class, :person, 't/base', :text);
             INSERT INTO allowance (class, person, extra_days, extra_percent) VALUES (:class, :person, 1, 50);
             INSERT INTO exam (class, id, number) VALUES (:class, 'exams/1', 1) ON CONFLICT DO NOTHING;
-                INSERT INTO exam_time (class, person, exam, extra_minutes) VALUES (:class, :person, 'exams/1', 5);
+                INSERT INTO exam_time (class, person, exam, due) VALUES (:class, :person, 'exams/1', 5);
+                INSERT INTO exam_adjustment (class, exam, person, kind, seconds, made)
+                    VALUES (:class, 'exams/1', :person, 'minutes', 60, 5);
                 INSERT INTO exam_start (class, person, exam, started) VALUES (:class, :person, 'exams/1', 5);
                 INSERT INTO exam_event (class, exam, person, happened, text) VALUES (:class, 'exams/1', :person, 5, 'Started');
             INSERT INTO regrade (class, attempt, lab, logic, state, problem)

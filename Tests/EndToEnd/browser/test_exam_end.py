@@ -225,6 +225,18 @@ def test_time_that_is_added_in_the_last_seconds(exam, start):
     eventually(lambda: seconds_left(person) > 500, "the added time", timeout=15)
 
 
+def test_a_page_notices_minutes_after_handing_in(exam, start, assert_accessible):
+    person = start("Early")
+    person.open(exam.path)
+    person.page.get_by_role("link", name="Hand in").click()
+    assert "written answer 1" in person.page.inner_text("#unanswered")
+    assert_accessible(person, "Hand in")
+    person.button("Hand in").click()
+    person.page.get_by_text("You have handed in.").wait_for()
+    exam.add_minutes("Early", 10)
+    eventually(lambda: 500 < seconds_left(person) <= 600, "the added time", timeout=15)
+
+
 def test_old_tab_in_conflict_at_the_end(exam, start, other_computer):
     old = start("Two tabs")
     write(other_computer(old), GOOD)

@@ -37,7 +37,7 @@ def test_written_points_appear_when_they_are_released(browser, program, assert_a
         learner.type("db.items.insertOne({})")
         learner.field("Your written answer").fill("Nothing is sharded.")
         learner.press("Check")
-        learner.page.get_by_text("4 of 7 points").wait_for()
+        learner.page.get_by_text("1 of 1 done at your last Check").first.wait_for()
 
         instructor.open("/classes/1")
         assert page.locator("td.time-left").inner_text().endswith(" min")
@@ -47,18 +47,20 @@ def test_written_points_appear_when_they_are_released(browser, program, assert_a
         with page.expect_navigation():
             page.press("[name=points]", "Enter")
         learner.open(exam)
-        assert "4 of 7 points" in learner.text
+        assert "of 7 points" not in learner.text
 
         instructor.open("/classes/1/gradebook")
         follow(instructor, "Review and release", "link")
         assert_accessible(instructor, "Questions before the release")
-        follow(instructor, "Release points")
+        follow(learner, "Hand in", "link")
+        follow(learner, "Hand in")
+        follow(instructor, "Go to the exam", "link")
         follow(instructor, "Release")
-        assert "Learners can now see" in instructor.text
+        assert "has not closed for everybody" in instructor.text
+        follow(instructor, "Save")
         learner.page.reload()
         assert "6.5 of 7 points" in learner.text
 
-        # That ends the exam too.
         instructor.open("/classes/1/settings")
         for _ in range(2):
             follow(instructor, "End class")

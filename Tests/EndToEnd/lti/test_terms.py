@@ -159,14 +159,11 @@ def test_exam(world, browser, screenshot):
         learner.type(line)
     learner.page.get_by_role("timer").filter(has_text=re.compile(r"^1:\d\d:\d\d left")).wait_for()
     check(learner, "lab")
-    learner.press("Next")
-    for summary in ("Stuck?", "Give up this step"):
-        learner.page.get_by_text(summary, exact=True).click()
-    check(learner, "give-up")
-    learner.press("Yes, give up")
+    for number in (2, 3):
+        learner.press("Next")
+        check(learner, f"next-{number}")
+        learner.press(f"Go to step {number}")
     learner.page.get_by_text("Step 3 of 4").wait_for()
-    eventually(lambda: link.line_item.grade(user) == 2.5, "the grade")
-    assert lesson.column.grade(user) is None
 
     follow(teacher, "Edit")
     teacher.page.get_by_label("Closes", exact=True).fill(field_value(-1))
@@ -177,6 +174,10 @@ def test_exam(world, browser, screenshot):
     learner.page.reload()
     assert "Time is up." in learner.text
     check(learner, "time-is-up")
+    assert link.line_item.grade(user) is None
+    teacher.press("Release")
+    eventually(lambda: link.line_item.grade(user) == 0, "the released grade")
+    assert lesson.column.grade(user) is None
 
     follow(teacher, "Gradebook")
     follow(teacher, "0")

@@ -8,7 +8,6 @@ from support.accessibility import findings
 from support.exam import Exam
 from support.program import free_port
 from support.server import Server
-from support.terminal import Terminal
 from support.visitor import Visitor
 
 from .sample import CASES, PATH, PUZZLE, PUZZLE_TEXT, Player, case_in
@@ -34,25 +33,16 @@ def test_an_exam_draws_the_case_that_is_left(program):
             assert {case_in(player.page())} == set(CASES) - opened
 
 
-def test_the_terminal_asks_for_the_code(program):
+def test_the_terminal_neither_starts_nor_opens_an_exam(program):
     with serve(program) as server:
-        Player(server.port).join("Learner 07")
-        exam = Exam(Visitor(server.port).sign_in(server.instructor_link), PUZZLE, **{"start-code": "on"})
-        run = ["run", PUZZLE, "--learner", "Learner 07", "--data-dir", "data"]
-        assert "needs a start code" in program.run(*run, "--script", "-", input="1").stderr
-        assert "An exam on this server" in program.run("run", PUZZLE, "--seed", 1, "--data-dir", "data", "--learner", "X").stderr
-        with Terminal.running(program, *run) as terminal:
-            terminal.read_until(r"You will have 60 minutes[\s\S]*Start now\? ")
-            terminal.type("y\n")
-            terminal.read_until("Start code: ")
-            terminal.type("AAA-AAA\n")
-            terminal.read_until(r"not the current start code[\s\S]*Start code: ")
-            assert sql(program, "SELECT COUNT(*) FROM exam_start") == [(0,)]
-            terminal.type(exam.code.lower() + "\n")
-            terminal.read_until("Insert one")
-        exam.instructor.post(f"{exam.room}/code")
-        assert "42" in program.output(*run, "--script", "-", input="6 * 7")
-        assert "While your exam runs" in program.run("run", BUNDLED, *run[2:], "--script", "-", input="1").stderr
+        player = Player(server.port).join("Learner 07")
+        exam = Exam(Visitor(server.port).sign_in(server.instructor_link), PUZZLE)
+        options = ["--learner", "Learner 07", "--data-dir", "data", "--script", "-"]
+        assert "An exam on this server" in program.run("run", PUZZLE, *options, input="1").stderr
+        assert sql(program, "SELECT COUNT(*) FROM exam_start") == [(0,)]
+        exam.start(player)
+        assert "Open it in a browser" in program.run("run", PUZZLE, *options, input="1").stderr
+        assert "While your exam runs" in program.run("run", BUNDLED, *options, input="1").stderr
 
 
 def test_the_rules_of_access_hold_on_another_server(program, postgres):
@@ -151,7 +141,7 @@ def test_a_room_with_an_outage_and_a_make_up(program, browser, screenshot, sampl
         expect(page.locator(".code")).not_to_have_text(code)
         start(lost, 60, page.locator(".code").inner_text())
         solve(usual, "Fruit")
-        assert "50 of 50 points" in usual.text
+        assert "Worth 50 points" in usual.text
         assert [words for words in ("without hints", "Free sandbox") if words in usual.text] == []
         check(usual, "part")
         solve(lost, "More fruit")
@@ -160,6 +150,8 @@ def test_a_room_with_an_outage_and_a_make_up(program, browser, screenshot, sampl
         server.start().wait_until_ready()
         assistant.open(room)
         assistant.page.fill("#all-minutes [name=minutes]", "6")
+        follow(assistant, "Add minutes")
+        check(assistant, "new-ends")
         follow(assistant, "Add minutes")
         assert assistant.page.locator("td.time").all_inner_texts()[3] == "not started"
         check(assistant, "room")

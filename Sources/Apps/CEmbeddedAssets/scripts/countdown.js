@@ -3,6 +3,7 @@
 const syncIntervalMs = 30_000
 // Staff often add time just before or after the end.
 const finalSyncIntervalMs = 3000
+const overSyncIntervalMs = 5000
 // The countdown ends this much earlier than the exam, so that the last keystrokes reach the server in time.
 const marginMs = 750
 const timer = () => document.getElementById('countdown')
@@ -32,7 +33,7 @@ async function sync() {
     const seconds = response.ok ? await response.text() : ''
     hasEnded = seconds === '' && response.status < 500
     if (seconds !== '') correct(seconds, sent, performance.now())
-    else if (response.status === 403) end = Math.min(end, performance.now() - 2000)
+    else if (response.ok || response.status === 403) end = Math.min(end, performance.now() - 2000)
   } catch {
     // The countdown continues from what it knows.
     hasEnded = false
@@ -67,6 +68,19 @@ function update() {
   if (isLeaving) location.reload()
 }
 
+// Staff can add time or reopen a sitting after its end.
+async function awaitMoreTime(url) {
+  try {
+    const response = await fetch(url, { headers: { 'X-Fetched': '1' }, signal: AbortSignal.timeout(5000) })
+    if (response.ok && Number(await response.text()) > 0) return location.reload()
+  } catch {
+    // The server may be back at the next try.
+  }
+  setTimeout(awaitMoreTime, overSyncIntervalMs, url)
+}
+
+const over = document.getElementById('exam-over')
+if (over) awaitMoreTime(over.dataset.url)
 setInterval(update, 250)
 addEventListener('online', () => { lastSync = -Infinity })
 document.addEventListener('page:update', update)

@@ -44,6 +44,7 @@ extension ClassStore {
             try saveRows("practice_start", \.practiceStarts) { ["started": $0] }
             try saveRows("exam_time", key: "exam", \.examTimes, columns: \.columns)
             try saveRows("exam_start", key: "exam", \.examStarts) { ["started": $0] }
+            try Self.saveAdjustments(of: new, replacing: old, db)
             if new.labs != old.labs { try DataStore.adoptAttempts(where: "class.id = ?", id, db) }
             try DataStore.recordGradeChange(in: id, db)
             try DataStore.markSchedulesChanged(of: id, db)
@@ -75,7 +76,7 @@ extension ClassStore {
         }
         try replaceRow(in: "exam", ["class": classID, "id": id], with: columns, db)
         guard exam == nil else { return }
-        for table in ["exam_time", "exam_start", "exam_event"] {
+        for table in ["exam_time", "exam_start", "exam_event", "exam_adjustment"] {
             try replaceRow(in: table, ["class": classID, "exam": id], with: nil, db)
         }
     }

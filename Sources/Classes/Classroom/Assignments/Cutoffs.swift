@@ -6,15 +6,14 @@ package struct Cutoffs: Sendable, Hashable, Codable {
     package let closes: Int64?
     /// In seconds.
     package let timeLimit: Int64?
-    /// The time limit does not run out before this; see `ExamTime.ends`.
-    var earliestEnd: Int64?
+    /// Those that `started(at:)` has yet to apply to the clock.
+    var adjustments: [ExamAdjustment] = []
 
     package static let unlimited = Cutoffs(due: nil, closes: nil, timeLimit: nil)
 
     /// Applies the time limit, counted from `start`, which is nil if the person has not started.
     package func started(at start: Int64?) -> Cutoffs {
-        guard let start, let timeLimit else { return self }
-        return ending(at: max(start + timeLimit, earliestEnd ?? .min))
+        ending(at: start.flatMap { adjustments.endOfClock(started: $0, limit: timeLimit) })
     }
 
     /// Caps both cutoffs at `end`, and the due date also at `lastDue`.

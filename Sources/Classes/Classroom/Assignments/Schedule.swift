@@ -17,6 +17,8 @@ package struct Schedule: Sendable, Hashable {
     package var exams: [String: Exam] = [:]
     /// By person and exam.
     package var examTimes: [PersonID: [String: ExamTime]] = [:]
+    /// By exam and person, oldest first. Those without a person are for everybody.
+    package var examAdjustments: [String: [PersonID?: [ExamAdjustment]]] = [:]
     /// By person and exam, when their clock started.
     package var examStarts: [PersonID: [String: Int64]] = [:]
     /// The due dates that a platform has sent for single learners, by person and lab.
@@ -133,10 +135,10 @@ package struct Schedule: Sendable, Hashable {
         }
         var people: [PersonID?] = [nil] + latestByKind
         people += allowances.keys.map(Optional.some)
-        // After an outage, everybody has an end of their own.
-        let times = examTimes.compactMapValues { own in rules.exam.flatMap { own[$0] } }
-        people += times.filter { !$0.value.hasOnlyEnd }.keys.map(Optional.some)
-        people.append(times.max { $0.value.ends ?? .min < $1.value.ends ?? .min }?.key)
+        if let exam = rules.exam {
+            people += examTimes.filter { $0.value[exam] != nil }.keys.map(Optional.some)
+            people += examAdjustments[exam, default: [:]].filter { !$0.value.allSatisfy(\.stopsClock) }.keys
+        }
         people += platformDues.filter { $0.value[column(of: lab)] != nil }.keys.map(Optional.some)
         let closes: [Int64] = people.compactMap { cutoffs(of: lab, for: $0).closes ?? rules.due.map { _ in .max } }
         return closes.max().map { min($0, labClass.ended ?? $0) }
@@ -193,6 +195,12 @@ package struct Schedule: Sendable, Hashable {
         if assignments.values.contains(where: \.isExam) {
             for exam in try rows(of: "exam").map(Exam.init) { exams[exam.id] = exam }
             examTimes = try byPersonAndLab("exam_time", key: "exam", ExamTime.init)
+            let query = "SELECT * FROM exam_adjustment WHERE class = ? ORDER BY id"
+            for row in try Row.fetchAll(db, sql: query, arguments: [labClass.id]) {
+                let exam: String = try row.decode(forColumn: "exam")
+                let person = try row.decode(PersonID?.self, forColumn: "person")
+                examAdjustments[exam, default: [:]][person, default: []].append(try ExamAdjustment(row))
+            }
             examStarts = try byPersonAndLab("exam_start", key: "exam") {
                 try $0.decode(Int64.self, forColumn: "started")
             }

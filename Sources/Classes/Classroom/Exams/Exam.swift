@@ -52,10 +52,6 @@ package struct Exam: Sendable, Hashable, Codable {
 
 /// One person's exceptions in one exam. Times are seconds since 1970.
 package struct ExamTime: Sendable, Hashable {
-    /// Granted before they start, and added to the time limit and the window.
-    package var extraMinutes = 0
-    /// Granted after they have started: they can work at least until this time.
-    package var ends: Int64?
     /// With `due`, a window of their own, which replaces the exam's.
     private(set) var opens: Int64?
     /// Without `opens`, it only extends the exam's window.
@@ -68,28 +64,17 @@ package struct ExamTime: Sendable, Hashable {
     package init() {}
 
     init(_ row: Row) throws {
-        extraMinutes = try row.decode(forColumn: "extra_minutes")
-        ends = try row.decode(forColumn: "ends")
         opens = try row.decode(forColumn: "opens")
         due = try row.decode(forColumn: "due")
         isRetake = try row.decode(forColumn: "is_retake")
         extraDays = try row.decode(forColumn: "extra_days")
     }
 
-    var columns: ClassStore.Columns {
-        [
-            "extra_minutes": extraMinutes, "ends": ends, "opens": opens, "due": due, "extra_days": extraDays,
-            "is_retake": isRetake,
-        ]
-    }
-
-    /// Whether `ends` is all that it changes.
-    var hasOnlyEnd: Bool { extraMinutes == 0 && due == nil && extraDays == 0 }
+    var columns: ClassStore.Columns { ["opens": opens, "due": due, "extra_days": extraDays, "is_retake": isRetake] }
 
     package mutating func setWindow(opens: Int64, due: Int64) {
         self.opens = opens
         self.due = due
-        ends = nil
         extraDays = 0
     }
 }

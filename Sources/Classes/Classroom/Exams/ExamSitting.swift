@@ -15,6 +15,8 @@ package struct ExamSitting: Sendable, Hashable, Codable {
     package let cutoffs: Cutoffs
     /// When their time is up, or the exam closes for them.
     package let end: Int64
+    /// Set if they have handed in or staff have ended the sitting, and no minutes were added since.
+    package let stop: ExamAdjustment?
 
     package init(_ exam: Exam, of person: PersonID?, in schedule: Schedule) {
         self.exam = exam
@@ -25,6 +27,7 @@ package struct ExamSitting: Sendable, Hashable, Codable {
         isRetake = person.flatMap { schedule.examTimes[$0]?[exam.id]?.isRetake } ?? false
         cutoffs = schedule.cutoffs(of: labs.first ?? exam.id, for: person).started(at: started)
         end = min(cutoffs.closes ?? .max, schedule.labClass.ended ?? .max)
+        stop = schedule[adjustmentsOf: person, in: exam.id].last.flatMap { $0.stopsClock ? $0 : nil }
     }
 
     package func canStart(now: Int64) -> Bool { started == nil && now >= opens && now <= end }

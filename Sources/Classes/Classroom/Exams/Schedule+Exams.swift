@@ -83,6 +83,20 @@ extension Schedule {
         return !allowsReview(of: sitting, now: now)
     }
 
+    /// Whether a learning platform has to wait for a person's grade in a column. An absentee's 0 waits too.
+    package func withholdsScore(in column: String, of person: PersonID, now: Int64) -> Bool {
+        guard let exam = exams[column], rules(of: column)?.checksPerStep != nil else { return false }
+        let sitting = ExamSitting(exam, of: person, in: self)
+        return now <= solutionsWithheldUntil(for: sitting.labs.first ?? column) ?? .min
+            || withholdsPoints(of: sitting, now: now)
+    }
+
+    /// A person's own adjustments, oldest first; for nil, those for everybody.
+    package subscript(adjustmentsOf person: PersonID?, in exam: String) -> [ExamAdjustment] {
+        get { examAdjustments[exam]?[person] ?? [] }
+        set { examAdjustments[exam, default: [:]][person] = newValue.isEmpty ? nil : newValue }
+    }
+
     func unusedExamNumber() -> Int {
         while true {
             let number = Int.random(in: 100_000...999_999)
@@ -94,9 +108,13 @@ extension Schedule {
     func examCutoffs(_ rules: Assignment, of exam: String, for person: PersonID?, due usual: Int64?) -> Cutoffs {
         let time = person.flatMap { examTimes[$0]?[exam] } ?? ExamTime()
         let percent = person.flatMap { allowances[$0]?.extraPercent } ?? 0
-        let extra = Int64((rules.minutes ?? 0) * 60 * percent / 100 + time.extraMinutes * 60)
-        let limit = rules.minutes.map { Int64($0) * 60 + extra }
-        guard var due = usual else { return Cutoffs(due: nil, closes: nil, timeLimit: limit, earliestEnd: time.ends) }
+        let extra = Int64((rules.minutes ?? 0) * 60 * percent / 100)
+        var adjustments = self[adjustmentsOf: nil, in: exam]
+        if person != nil {
+            adjustments = (adjustments + self[adjustmentsOf: person, in: exam]).sorted { $0.id < $1.id }
+        }
+        let limit = rules.minutes.map { Int64($0) * 60 + extra + adjustments.ownSeconds }
+        guard var due = usual else { return Cutoffs(due: nil, closes: nil, timeLimit: limit, adjustments: adjustments) }
         // The clock stops when points stop counting.
         var closes = rules.latePercent == 0 ? due : rules.closes ?? due
         if time.extraDays > 0 {
@@ -107,7 +125,9 @@ extension Schedule {
             due = own
             closes = own
         }
-        due = max(max(due, time.due ?? due) + extra, time.ends ?? .min)
-        return Cutoffs(due: due, closes: max(due, closes + extra), timeLimit: limit, earliestEnd: time.ends)
+        let opens = time.opens ?? rules.opens ?? .min
+        due = adjustments.closing(max(due, time.due ?? due) + extra, opens: opens)
+        closes = adjustments.closing(closes + extra, opens: opens)
+        return Cutoffs(due: due, closes: max(due, closes), timeLimit: limit, adjustments: adjustments)
     }
 }

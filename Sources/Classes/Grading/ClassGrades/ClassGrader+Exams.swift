@@ -1,4 +1,5 @@
 package import Classroom
+import LabEngine
 import LabFormat
 package import Storage
 
@@ -22,6 +23,14 @@ extension ClassGrader {
     {
         let byLab = try grades(for: work, in: schedule, now: now)[person] ?? [:]
         return try columnGrades(of: person, from: byLab, in: schedule, now: now)[column]
+    }
+
+    /// What a learner has left open in a part of an exam, such as "Step 2: question 1".
+    package func unanswered(in work: MemberAttempt) throws(StoreError) -> [String] {
+        let header = work.attempt.header
+        guard let lab = try rules.playedLab(header) else { return [] }
+        let code = try classes.progress.codeDrafts(ofAttempt: work.attempt.id)
+        return work.status.unanswered(in: lab, header: header, drafts: work.drafts, code: code)
     }
 
     /// Replaces the grades of the exams' parts with those of the exams.

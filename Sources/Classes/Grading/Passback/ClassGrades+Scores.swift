@@ -16,6 +16,9 @@ extension ClassGrades {
                 guard let closes = schedule.cutoffs(of: lab.id, for: person).closes, closes >= created else { continue }
                 scores[person, default: [:]][lab.id] = GradeToSend(points: 0, maxPoints: lab.maxPoints, reached: nil)
             }
+            for exam in schedule.exams.keys where schedule.withholdsScore(in: exam, of: person, now: now) {
+                scores[person]?[exam] = nil
+            }
         }
         return scores
     }

@@ -76,6 +76,15 @@ extension DataStore {
                 UPDATE extension SET due = other.due FROM extension AS other
                 WHERE extension.person = :target AND other.person = :source
                     AND other.class = extension.class AND other.lab = extension.lab AND other.due > extension.due;
+                UPDATE allowance SET extra_days = other.extra_days FROM allowance AS other
+                WHERE allowance.person = :target AND other.person = :source AND other.class = allowance.class
+                    AND other.extra_days > allowance.extra_days;
+                UPDATE allowance SET extra_percent = other.extra_percent FROM allowance AS other
+                WHERE allowance.person = :target AND other.person = :source AND other.class = allowance.class
+                    AND other.extra_percent > allowance.extra_percent;
+                UPDATE exam_time SET opens = other.opens, due = other.due FROM exam_time AS other
+                WHERE exam_time.person = :target AND other.person = :source AND other.class = exam_time.class
+                    AND other.exam = exam_time.exam AND other.due > COALESCE(exam_time.due, 0);
                 UPDATE exam_start SET started = other.started FROM exam_start AS other
                 WHERE exam_start.person = :target AND other.person = :source AND other.class = exam_start.class
                     AND other.exam = exam_start.exam AND other.started < exam_start.started;
@@ -87,6 +96,19 @@ extension DataStore {
                 UPDATE member SET roster_key = COALESCE(NULLIF(member.roster_key, '?'), other.roster_key, member.roster_key)
                 FROM member AS other
                 WHERE member.person = :target AND other.person = :source AND other.class = member.class
+                """,
+            arguments: people)
+        // Handing in one account's sitting must not cut off what the other did later.
+        try db.execute(
+            sql: """
+                DELETE FROM exam_adjustment WHERE kind IN ('handIn', 'end') AND person IN (:source, :target) AND EXISTS (
+                    SELECT 1 FROM exam_start AS other
+                    WHERE other.class = exam_adjustment.class AND other.exam = exam_adjustment.exam
+                        AND other.person IN (:source, :target) AND other.person <> exam_adjustment.person
+                        AND exam_adjustment.made < COALESCE((
+                            SELECT MAX(made) FROM exam_adjustment AS own WHERE own.kind IN ('handIn', 'end')
+                                AND own.class = other.class AND own.exam = other.exam AND own.person = other.person
+                        ), exam_adjustment.made + 1))
                 """,
             arguments: people)
         // A member and the rows that refer to it cannot move in one statement.

@@ -37,7 +37,9 @@ enum Schema {
         Migration(name: "assigned labs and exams", sql: assignedLabs + "\n" + exams, backfill: keepAccessToLabs),
         Migration(name: "rosters in Unicode", sql: "", backfill: convertRosters),
         Migration(name: "opening dates from platforms", sql: platformOpenings),
-        Migration(name: "classes that have ended", sql: earlierEnds + "\n" + loadedLabs + "\n" + deferredScoring),
+        Migration(
+            name: "classes that have ended",
+            sql: [earlierEnds, loadedLabs, deferredScoring, examAdjustments].joined(separator: "\n")),
     ]
 }
 

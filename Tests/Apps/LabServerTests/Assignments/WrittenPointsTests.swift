@@ -46,6 +46,8 @@ struct WrittenPointsTests {
     }
 
     @Test func learnersAndThePlatformGetThePointsWhenTheyAreReleased() async throws {
+        // An exam that was started before 0.15.0 only withholds its written points.
+        try lab.assign(.exam) { $0.checksPerStep = nil }
         try await sit()
         try lab.endExamTime()
         let before: [String] = try await learnersPages()
@@ -89,7 +91,8 @@ struct WrittenPointsTests {
         let during: String = try await question().body
         #expect(during.contains("1 learner is sitting the exam") && during.contains("1 written answer without a grade"))
         #expect(!during.contains("No grade changes."))
-        #expect(try await site.post(questions, ["do": "release"]).body.contains("1 written answer is not graded yet"))
+        let room = try site.path("exams/\(#require(site.schedule.orderedExams.first).number)")
+        #expect(try await site.post(room, ["do": "release"]).body.contains("1 written answer is not graded yet"))
         try await gradeAnswer()
         try lab.endExamTime()
         let after = try await question()

@@ -21,27 +21,19 @@ struct ExamRoomTests {
         return String(try #require(page.firstMatch(of: /(?s)id="timeline".*/)).0)
     }
 
-    @Test func anAssistantAddsMinutesForEverybodyAfterAnOutage() async throws {
-        let early = try site.add("Learner 05")
-        let cutOff = try site.add("Learner 06")
-        let absent = try site.add("Learner 08")
-        try await midterm.start(as: early)
-        try midterm.pass(minutes: 120)
-        try await midterm.start(as: cutOff)
+    @Test func anAssistantAddsMinutesForEverybodyWhoIsWorking() async throws {
+        let finished = try site.add("Learner 05")
+        try await midterm.start(as: finished)
         try midterm.pass(minutes: 62)
         try await midterm.start()
-        let before = try [early, absent, midterm.learner].map { try midterm.sitting(of: $0).end }
+        let before = try [finished, midterm.learner].map { try midterm.sitting(of: $0).end }
         let shown = try await site.get(midterm.room, as: midterm.assistant).hidden("shown")
         let form: KeyValuePairs = ["do": "minutes", "minutes": "6", "shown": shown]
         #expect(try await site.post(midterm.room, form, as: midterm.assistant).status == 303)
         #expect(try await site.post(midterm.room, form, as: midterm.assistant).status == 409)
 
         #expect(
-            try [early, absent, midterm.learner].map { try midterm.sitting(of: $0).end } == [
-                before[0], before[1], before[2] + 360,
-            ])
-        try await midterm.insert(in: "own/first", as: cutOff)
-        #expect(try midterm.grade(of: cutOff) == "30 of 50")
+            try [finished, midterm.learner].map { try midterm.sitting(of: $0).end } == [before[0], before[1] + 360])
         #expect(try await timeline().contains(/6 minutes added for everybody.*by <bdi>Assistant/))
     }
 

@@ -70,7 +70,7 @@ struct ExamTests {
         try await lab.send(["do": "start"])
         try await lab.type("1")
         try lab.age(by: 86_400)
-        #expect(try await site.get("/", as: lab.learner).body.contains("Grade: 0 of 8"))
+        #expect(try lab.grade() == "0 of 8")
         try await site.post(lab.gradePath, ["do": "minutes", "minutes": "600"])
         // The first server still has the attempt's original start in memory.
         _ = try await site.site.second().type(

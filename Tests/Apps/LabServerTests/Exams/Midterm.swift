@@ -73,11 +73,14 @@ final class Midterm {
         try grades().rows.first { $0.member.person.id == (user ?? learner).person.id }?.grades[exam.id]?.text
     }
 
-    /// Moves everybody's start into the past.
+    /// Moves everybody's start and adjustments into the past.
     func pass(minutes: Int64) throws {
         try site.classes.progress.write { db in
             try db.execute(
-                sql: "UPDATE attempt SET began = began - ?1; UPDATE exam_start SET started = started - ?1",
+                sql: """
+                    UPDATE attempt SET began = began - ?1; UPDATE exam_start SET started = started - ?1;
+                    UPDATE exam_adjustment SET made = made - ?1, earliest_end = earliest_end - ?1
+                    """,
                 arguments: [minutes * 60])
             try DataStore.markSchedulesChanged(db)
         }

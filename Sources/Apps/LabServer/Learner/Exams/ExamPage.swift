@@ -54,7 +54,7 @@ struct ExamPage {
         let title = grader.title(of: sitting.exam.id, in: schedule)
         let script: Markup = "<script type=\"module\" src=\"\(url: PageFiles.address("countdown.js"))\"></script>"
         return SiteFrame.page(
-            title, visitor: isRunning ? nil : visitor, head: isRunning ? script : "",
+            title, visitor: isRunning ? nil : visitor, head: sitting.started != nil && !isReleased ? script : "",
             """
             <section class="feature card result assignment">
               <div>
@@ -95,14 +95,24 @@ struct ExamPage {
     private var afterStart: Markup {
         guard isRunning else {
             let review = isReleased ? "Open a part to review your work." : "You can review it once it is released."
-            return "<p class=\"lead\" role=\"alert\">\(InputLimits.timeIsUp) \(review)</p>\(back)"
+            let reason =
+                switch sitting.stop?.kind {
+                case .handIn: "You have handed in. Your work is saved."
+                case .end: "The staff have ended your exam. Your work is saved."
+                default: InputLimits.timeIsUp
+                }
+            return """
+                <p class="lead" role="alert" id="exam-over" data-url="\(url: timePath)">\(reason) \(review)</p>\(back)
+                """
         }
-        let countdown = Countdown.markup(seconds: sitting.end - now, source: "\(sitting.path)/\(Countdown.part)")
         return """
-            <p class="lead"><span class="tag on">\(countdown)</span></p>
-            <p>Work on the parts in any order. Your work is saved as you go, so there is nothing to hand in.</p>
+            <p class="lead"><span class="tag on">\(Countdown.markup(seconds: sitting.end - now, source: timePath))</span></p>
+            <p>Work on the parts in any order. Your work is saved as you go, and counts even if you do not hand in.</p>
+            <p class="buttons"><a class="button" href="\(url: sitting.handInPath)">Hand in</a></p>
             """
     }
+
+    private var timePath: String { "\(sitting.path)/\(Countdown.part)" }
 
     private var otherExams: Markup? {
         let links = others.map { other -> Markup in

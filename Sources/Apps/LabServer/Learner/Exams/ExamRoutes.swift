@@ -11,12 +11,15 @@ struct ExamRoutes: Sendable {
     let labs: LabProvider
 
     private static let route = "/exams/:class/:number"
+    fileprivate static let handInPart = "hand-in"
 
     private var services: SiteServices { authenticator.services }
 
     func add(to router: SiteRouter) {
         router.get(Self.route, for: .signedIn) { _, context in try await page(sitting(context), context) }
         router.post(Self.route, for: .signedIn) { try await start($0, $1) }
+        router.get("\(Self.route)/\(Self.handInPart)", for: .signedIn) { try await askToHandIn($1) }
+        router.post("\(Self.route)/\(Self.handInPart)", for: .signedIn) { try await handIn($1) }
         router.get("\(Self.route)/\(Countdown.part)", for: .signedIn) { _, context -> Response in
             let sitting = try await sitting(context)
             let now = WallTime.now()
@@ -51,15 +54,41 @@ struct ExamRoutes: Sendable {
             sitting, context, status: refusal == .wrong ? .forbidden : .tooManyRequests, refusal: refusal)
     }
 
+    private func askToHandIn(_ context: SiteContext) async throws -> Response {
+        let sitting = try await sitting(context)
+        guard sitting.isRunning(now: WallTime.now()) else { return .seeOther(sitting.path) }
+        let person = try context.visitor.person
+        let schedule = try await schedule(of: sitting, context)
+        let html = try await services.query(for: person.learner) { _ in
+            try HandInPage(sitting: sitting, schedule: schedule, grader: labs.grader(for: schedule)).html(
+                for: person.id)
+        }
+        return .page(html)
+    }
+
+    private func handIn(_ context: SiteContext) async throws -> Response {
+        let sitting = try await sitting(context)
+        guard sitting.isRunning(now: WallTime.now()) else { return .seeOther(sitting.path) }
+        let person = try context.visitor.person
+        try await services.query(for: person.learner) { try $0.handIn(sitting, by: person.id) }
+        // The current second still belongs to the sitting, and the next page must show that it is over.
+        try await Task.sleep(for: .seconds(1))
+        return .seeOther(sitting.path)
+    }
+
+    private func schedule(of sitting: ExamSitting, _ context: SiteContext) async throws -> Schedule {
+        let classes = try await authenticator.classes(of: context.account) { $0.labClass.id == sitting.classID }
+        guard let schedule = classes.first?.completeSchedule else { throw SiteError.unknownClass }
+        return schedule
+    }
+
     func page(
         _ sitting: ExamSitting, _ context: SiteContext, status: HTTPResponse.Status = .ok,
         refusal: StartCodeRefusal? = nil
     ) async throws -> Response {
         let visitor = try context.visitor
         let classes = try await authenticator.classes(of: context.account)
-        guard let schedule = classes.first(where: { $0.labClass.id == sitting.classID })?.completeSchedule else {
-            throw SiteError.unknownClass
-        }
+        let schedule = try await schedule(of: sitting, context)
         let html = try await services.query(for: visitor.person.learner) { _ in
             let now = WallTime.now()
             var page = try ExamPage(
@@ -76,6 +105,8 @@ struct ExamRoutes: Sendable {
 extension ExamSitting {
     /// The learner's page.
     package var path: String { "/exams/\(classID)/\(exam.number)" }
+
+    var handInPath: String { "\(path)/\(ExamRoutes.handInPart)" }
 }
 
 extension Account {

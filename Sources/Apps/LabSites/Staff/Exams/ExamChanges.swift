@@ -1,4 +1,5 @@
 import Classroom
+import Grading
 import Hummingbird
 import LabHosting
 import LabServer
@@ -18,7 +19,43 @@ struct ExamChanges {
         new.orderedExams.compactMap { after in old.exams[after.id].map { ($0, after) } }
     }
 
-    var warnings: [String] {
+    /// Refuses a change that cannot be made now, and returns the warnings.
+    func check() throws -> [String] {
+        let released = kept.filter { !isReleased($0.before, in: old) && isReleased($0.after, in: new) }
+        return try warnings + released.flatMap { try checkRelease(of: $0.after) } + checkOtherClasses()
+    }
+
+    /// Those whose adjustments change; nil stands for everybody.
+    func adjusted(in exam: String) -> [PersonID?] {
+        let people = [old, new].flatMap { $0.examAdjustments[exam, default: [:]].keys }
+        return Set(people).filter { old[adjustmentsOf: $0, in: exam] != new[adjustmentsOf: $0, in: exam] }
+    }
+
+    private func checkRelease(of exam: Exam) throws -> [String] {
+        let unrun = try request.classes.unrunEditors(in: request.labClass.id, exam: exam.id, now: now)
+        guard unrun == 0 else {
+            throw SiteError(
+                .conflict,
+                "The server is still running the code left in the editors of \(counted(unrun, "attempt")). Release the exam in a moment."
+            )
+        }
+        var warnings: [String] = []
+        let work = try StoredWork(of: exam.id, in: old, request.classes)
+        let grades = try request.grader.grades(for: work, in: old, now: now).values.flatMap(\.values)
+        if case let ungraded = grades.reduce(0, { $0 + $1.ungradedAnswers }), ungraded > 0 {
+            warnings.append("\(counted(ungraded, "written answer is", plural: "written answers are")) not graded yet.")
+        }
+        let pending = try request.classes.members(of: request.labClass.id).labelledPeople.filter { person in
+            let sitting = ExamSitting(exam, of: person.id, in: new)
+            return new.examTimes[person.id]?[exam.id] != nil && now <= sitting.end
+        }
+        if !pending.isEmpty {
+            warnings.append("A make-up or retake is still pending for \(listed(pending.map(\.name))).")
+        }
+        return warnings
+    }
+
+    private var warnings: [String] {
         let replaced = new.assignments.filter { $1.isExam && old.hasChosen($0) && old.assignments[$0]?.exam != $1.exam }
         return kept.flatMap(warnings)
             + replaced.keys.sorted().map {
@@ -28,7 +65,7 @@ struct ExamChanges {
 
     /// Refuses an exam that would lock another class out of its graded work, and returns a warning for each assignment
     /// that another class's exam locks.
-    func checkOtherClasses() throws -> [String] {
+    private func checkOtherClasses() throws -> [String] {
         var warnings: [String] = []
         for (lab, rules) in new.assignments.sorted(by: { $0.key < $1.key }) where rules != old.assignments[lab] {
             let isBundled = request.catalogue.bundledLabs.contains(lab)
@@ -109,7 +146,9 @@ struct ExamChanges {
                 changes.isEmpty
                 ? [] : [ExamEvent(exam: id, person: nil, text: "\(reason): \(changes.joined(separator: "; "))")]
             let people = [old, new].flatMap { Array($0.examTimes.keys) + $0.allowances.keys + $0.examStarts.keys }
-            for person in Set(people).sorted() where hasOwnChange(person, in: id) {
+            let adjusted = adjusted(in: id)
+            if adjusted.contains(nil) { events.append(ExamEvent(exam: id, person: nil, text: reason)) }
+            for person in Set(people.filter { hasOwnChange($0, in: id) } + adjusted.compactMap(\.self)).sorted() {
                 let end = exactText(ExamSitting(after, of: person, in: new).end)
                 events.append(ExamEvent(exam: id, person: person, text: "\(reason): ends at \(end)"))
             }

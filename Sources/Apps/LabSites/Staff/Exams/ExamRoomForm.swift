@@ -8,43 +8,83 @@ import Wording
 /// The forms of an exam's dashboard, and of the page with its start code.
 struct ExamRoomForm {
     enum Action: String {
-        case minutes, release
+        case minutes, outage, undo, release
     }
 
     let target: ExamRequest
 
-    /// After an outage, those whose time ran out during it get the minutes too.
-    static let recentMinutes: Int64 = 30
+    static let outageField = "began"
+    /// How far back an assistant can change everybody's time.
+    private static let assistantHours: Int64 = 24
 
     private var request: ClassRequest { target.request }
     private var id: String { target.exam.id }
 
+    var time: TimeChange {
+        TimeChange(request: request, schedule: target.schedule, exam: target.exam, person: nil, path: target.path())
+    }
+
     /// Keeps a form that is sent twice from adding its minutes twice.
-    var storedValues: StoredValues {
-        let ends = target.schedule.examTimes.values.compactMap { $0[id]?.ends }
-        return StoredValues(state: "\(ends.sorted())")
+    var storedValues: StoredValues { StoredValues(state: "\(time.adjustments.map(\.id))") }
+
+    func isAllowed(_ adjustment: ExamAdjustment) -> Bool {
+        request.isInstructor || adjustment.began >= request.now - Self.assistantHours * 3_600
     }
 
     func perform() throws -> Response {
+        let action = try request.staff.action(Action.self)
+        if action != .release { try storedValues.requireUnchanged(since: request.fields) }
+        let preview: Response?
+        switch action {
+        case .minutes: preview = try addMinutes()
+        case .outage: preview = try resume()
+        case .undo: preview = try time.undo(allowed(time.chosen()))
+        case .release: return try release() ?? .seeOther(target.path(), notice: Change.exam)
+        }
+        return preview ?? .seeOther(target.path(), notice: Change.examTime)
+    }
+
+    private func allowed(_ adjustment: ExamAdjustment) throws -> ExamAdjustment {
+        guard isAllowed(adjustment) else {
+            throw SiteError(.forbidden, "Only an instructor can go back more than \(Self.assistantHours) hours.")
+        }
+        return adjustment
+    }
+
+    private func release() throws -> Response? {
+        try request.requireInstructor()
         var change = try RuleChange(request)
-        guard try request.staff.action(Action.self) == .minutes else {
-            try request.requireInstructor()
-            change.schedule.changeRules(of: id) { $0.setReleased(true) }
-            return try change.save(reason: "Released", from: target.path(), on: .live)
-                ?? .seeOther(target.path(), notice: Change.exam)
+        change.schedule.changeRules(of: id) { $0.setReleased(true) }
+        return try change.save(reason: "Released", from: target.path(), on: .live)
+    }
+
+    private func addMinutes() throws -> Response? {
+        let adjustment = ExamAdjustment(.minutesForAll, seconds: try request.secondsToAdd(), made: request.now)
+        guard target.schedule.sittings(of: target.exam).values.contains(where: { $0.isRunning(now: request.now) })
+        else {
+            throw SiteError(
+                .conflict, "Nobody\u{2019}s clock is running. If there was an outage, resume after it instead.")
         }
-        try storedValues.requireUnchanged(since: request.fields)
-        let minutes = try request.minutesToAdd()
-        let sittings = change.old.sittings(of: target.exam).filter {
-            $1.end >= request.now - Self.recentMinutes * 60 && !change.old.allowsReview(of: $1, now: request.now)
+        return try time.add(adjustment, title: "Add minutes for everybody?", button: "Add minutes")
+    }
+
+    private func resume() throws -> Response? {
+        guard let began = try DeadlineField.seconds(Self.outageField, in: request, subject: "The start of the outage"),
+            began < request.now
+        else { throw SiteError(.badRequest, "Enter when the outage began. That time must be in the past.") }
+        if let earlier = time.adjustments.last(where: { $0.kind == .outage && $0.made > began }) {
+            throw SiteError(
+                .conflict,
+                "The exam was already resumed on \(request.dates.text(earlier.made)). Enter a later time, or undo that."
+            )
         }
-        guard !sittings.isEmpty else { throw SiteError(.conflict, "Nobody is sitting this exam.") }
-        for (person, sitting) in sittings {
-            change.schedule.add(minutes: minutes, to: sitting, of: person, now: request.now)
+        let people = Array(target.schedule.examTimes.keys) + target.schedule.examStarts.keys
+        let sittings = ([nil] + people.map(Optional.some)).map { ExamSitting(target.exam, of: $0, in: target.schedule) }
+        guard sittings.contains(where: { $0.opens < request.now && $0.end >= began }) else {
+            throw SiteError(.conflict, "The exam was not open during that time.")
         }
-        return try change.save(
-            reason: "\(counted(minutes, "minute")) added for everybody", from: target.path(), on: .live)
-            ?? .seeOther(target.path(), notice: Change.minutes)
+        let outage = try allowed(ExamAdjustment(.outage, seconds: request.now - began, made: request.now))
+        return try time.add(outage, title: "Resume after the outage?", button: "Resume")
     }
 
     func replaceCode() throws -> Response {
@@ -59,11 +99,11 @@ struct ExamRoomForm {
 }
 
 extension ClassRequest {
-    func minutesToAdd() throws -> Int {
+    func secondsToAdd() throws -> Int64 {
         guard let minutes = staff.fields.number("minutes"), Assignment.minutesRange.contains(minutes) else {
             throw SiteError(.badRequest, "Enter 1 to \(Assignment.minutesRange.upperBound) minutes.")
         }
-        return minutes
+        return Int64(minutes) * 60
     }
 
     /// For a form that assistants may send with other actions.
@@ -78,18 +118,5 @@ extension Markup {
         <label class="field"><span>\(label)</span>
           <input type="number" name="minutes" min="1" max="\(Assignment.minutesRange.upperBound)" required></label>
         """
-    }
-}
-
-extension Schedule {
-    /// If their time is up, the minutes count from now.
-    mutating func add(minutes: Int, to sitting: ExamSitting, of person: PersonID, now: Int64) {
-        var time = examTimes[person]?[sitting.exam.id] ?? ExamTime()
-        if sitting.started != nil || now > sitting.end || time.ends != nil {
-            time.ends = max(sitting.end, now) + Int64(minutes) * 60
-        } else {
-            time.extraMinutes += minutes
-        }
-        examTimes[person, default: [:]][sitting.exam.id] = time
     }
 }

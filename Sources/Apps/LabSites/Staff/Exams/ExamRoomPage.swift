@@ -50,14 +50,15 @@ struct ExamRoomPage {
     func html(notice: Notice?) -> String {
         let live = LiveRegion(target.path(), request.labClass, now: request.now)
         let dates = request.dates
+        let closes = target.schedule.cutoffs(of: target.exam.id, for: nil).due
         let limit = rules.minutes.map { ", \(counted($0, "minute"))" } ?? ""
         return request.frame(.live).page(
             target.title, script: LiveRegion.script, notice: notice,
             """
             <div class="page-head"><h1><bdi>\(target.title)</bdi></h1>
-              <p class="dim">\(dates.text(rules.opens ?? 0)) to \(dates.text(rules.due ?? 0))\(limit)</p>
+              <p class="dim">\(dates.text(rules.opens ?? 0)) to \(dates.text(closes ?? 0))\(limit)</p>
               \(if: rules.solutions == .open, "<p class=\"tag good\">Released</p>")<div class="buttons">\(buttons)</div></div>
-            \(if: request.labClass.ended == nil, minutesForm)
+            \(if: request.labClass.ended == nil, timeForms)
             \(live.markup("\(summary(live))\(table)"))
             """)
     }
@@ -74,13 +75,23 @@ struct ExamRoomPage {
             "\(if: target.exam.startCode != nil, code)\(if: canChange, edit)\(if: canChange && rules.solutions != .open, release)"
     }
 
-    private var minutesForm: Markup {
-        """
-        <form class="card box field-row" id="all-minutes" method="post" action="\(url: target.path())">
-          \(ExamRoomForm(target: target).storedValues.markup())\(Markup.minutesField("More minutes for everybody who has started"))
-          \(Markup.submit(ExamRoomForm.Action.minutes, "Add minutes"))
-        </form>
-        """
+    private var timeForms: Markup {
+        let form = ExamRoomForm(target: target)
+        let hidden: Markup = "\(form.storedValues.markup())\(Decision.previewField)"
+        let label = "The outage began at"
+        let began = DeadlineField.markup(
+            name: ExamRoomForm.outageField, value: request.fields[ExamRoomForm.outageField] ?? "", label: label)
+        return """
+            <section class="card box exam-time" aria-label="Time">
+              <div class="side-by-side">
+                <form class="field-row" id="all-minutes" method="post" action="\(url: target.path())">
+                  \(hidden)\(Markup.minutesField("More minutes for everybody who is working"))
+                  \(Markup.submit(ExamRoomForm.Action.minutes, "Add minutes"))</form>
+                <form class="field-row" id="outage" method="post" action="\(url: target.path())">
+                  \(hidden)<label class="field"><span>\(label)</span>\(began)</label>
+                  \(Markup.submit(ExamRoomForm.Action.outage, "Resume after an outage"))</form></div>
+              \(form.time.markup(canUndo: form.isAllowed))</section>
+            """
     }
 
     private func summary(_ live: LiveRegion) -> Markup {
@@ -121,6 +132,7 @@ struct ExamRoomPage {
     }
 
     private func state(of sitting: ExamSitting) -> String {
+        if let stop = sitting.stop { return stop.kind == .handIn ? "handed in" : "ended by staff" }
         if sitting.isRunning(now: request.now) { return "\((sitting.end - request.now + 59) / 60) min left" }
         if sitting.started != nil { return "time is up" }
         if request.now > sitting.end { return "absent" }

@@ -7,10 +7,12 @@ import LabViews
 import Storage
 import Wording
 
-/// Gives one learner more minutes, a new link, a window of their own or a retake in one exam.
+/// Adjusts one learner's time in an exam, or gives them a new link, a window of their own or a retake.
 struct ExamTimeForm {
     private let target: GradeRequest
     private let sitting: ExamSitting
+
+    private static let assistantMarginSeconds: Int64 = 30 * 60
 
     private var request: ClassRequest { target.request }
     private var person: PersonID { target.person.id }
@@ -28,8 +30,17 @@ struct ExamTimeForm {
 
     /// An assistant supervises the room, and has no say long before or after it.
     private var isAllowed: Bool {
-        let margin = ExamRoomForm.recentMinutes * 60
-        return request.isInstructor || request.now + margin >= sitting.opens && request.now - margin <= sitting.end
+        var unstopped = target.schedule
+        unstopped[adjustmentsOf: person, in: sitting.exam.id].removeAll(where: \.stopsClock)
+        let end = max(sitting.end, ExamSitting(sitting.exam, of: person, in: unstopped).end)
+        let margin = Self.assistantMarginSeconds
+        return request.isInstructor || request.now + margin >= sitting.opens && request.now - margin <= end
+    }
+
+    private var canEnd: Bool { sitting.isRunning(now: request.now) && sitting.stop == nil }
+
+    private var time: TimeChange {
+        TimeChange(request: request, schedule: target.schedule, exam: sitting.exam, person: person, path: target.path)
     }
 
     private func requireAllowed() throws {
@@ -46,15 +57,17 @@ struct ExamTimeForm {
         let minutes = form(
             """
             \(Markup.minutesField("More minutes\(if: isOver, " <span class=\"dim\">from now</span>")"))
-            \(Markup.submit(GradeForm.Action.minutes, "Add minutes"))
+            \(Decision.previewField)\(Markup.submit(GradeForm.Action.minutes, "Add minutes"))
             """)
+        let end = form("\(Decision.previewField)\(Markup.submit(GradeForm.Action.end, "End now"))")
         let link = form(
             "<span class=\"dim\">If they have lost their link:</span>\(Markup.submit(GradeForm.Action.link, "New link"))"
         )
         return """
-            <section class="card box roomy" id="exam-time"><h2>Exam time</h2>
+            <section class="card box roomy exam-time" id="exam-time"><h2>Exam time</h2>
               <p class="dim">\(lead) \(request.dates.text(sitting.end)).</p>
-              \(if: isAllowed, minutes)\(if: isAllowed && !isOver, link)\(if: request.isInstructor, window)</section>
+              \(time.markup { _ in isAllowed })\(if: isAllowed, minutes)\(if: isAllowed && canEnd, end)
+              \(if: isAllowed && !isOver, link)\(if: request.isInstructor, window)</section>
             """
     }
 
@@ -86,22 +99,24 @@ struct ExamTimeForm {
         """
     }
 
-    private func change() throws -> RuleChange {
-        var change = try RuleChange(request)
-        change.people = [person]
-        return change
-    }
-
     /// Returns the preview, if the change has to be confirmed first.
     func addMinutes() throws -> Response? {
         try requireAllowed()
-        guard !target.schedule.allowsReview(of: sitting, now: request.now) else {
-            throw SiteError(.conflict, "This learner can see the solutions. Allow a retake instead.")
-        }
-        let minutes = try request.minutesToAdd()
-        var change = try change()
-        change.schedule.add(minutes: minutes, to: sitting, of: person, now: request.now)
-        return try change.save(reason: "\(counted(minutes, "minute")) added", from: target.path, on: .gradebook)
+        let seconds = try request.secondsToAdd()
+        let adjustment = ExamAdjustment(
+            .minutes, seconds: seconds, earliestEnd: isOver ? request.now + seconds : nil, made: request.now)
+        return try time.add(adjustment, title: "Add \(counted(seconds / 60, "minute"))?", button: "Add minutes")
+    }
+
+    func endNow() throws -> Response? {
+        guard canEnd else { throw SiteError(.conflict, "This learner is not sitting the exam.") }
+        return try time.add(
+            ExamAdjustment(.end, made: WallTime.now()), title: "End this sitting now?", button: "End now")
+    }
+
+    func undo() throws -> Response? {
+        try requireAllowed()
+        return try time.undo(time.chosen())
     }
 
     func issueLink() throws -> Response {
@@ -129,7 +144,12 @@ struct ExamTimeForm {
         guard let due = try DeadlineField.seconds("due", in: request, subject: "The closing date"),
             due > max(request.now, opens ?? .min)
         else { throw SiteError(.badRequest, "Enter a closing date in the future, and after the opening date.") }
-        var change = try change()
+        var change = try RuleChange(request)
+        change.people = [person]
+        // Only the minutes that were granted in advance apply to another window.
+        change.schedule[adjustmentsOf: person, in: sitting.exam.id].removeAll {
+            $0.stopsClock || $0.earliestEnd != nil || $0.made >= sitting.started ?? .max
+        }
         change.schedule.examTimes[person, default: [:]][sitting.exam.id, default: ExamTime()]
             .setWindow(opens: opens ?? request.now, due: due)
         return change

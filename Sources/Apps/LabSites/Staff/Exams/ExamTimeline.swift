@@ -28,8 +28,8 @@ struct ExamTimeline {
         }
         let attempts = target.work.attempts.filter { $0.origin == .exam || $0.cutoff != nil }
         for work in attempts { try add(work) }
-        let ends =
-            attempts.compactMap(\.cutoff) + (sitting.started != nil && request.now > sitting.end ? [sitting.end] : [])
+        let hasRunOut = sitting.started != nil && request.now > sitting.end && sitting.stop == nil
+        let ends = attempts.compactMap(\.cutoff) + (hasRunOut ? [sitting.end] : [])
         lines += Set(ends).map { Line(time: $0, text: "<b>Time was up</b>") }
         lines += history.reversed().map { entry in
             Line(

@@ -8,7 +8,7 @@ import Storage
 /// Overrides a grade, excuses a learner, accepts work that does not count by itself, or lifts a limit.
 struct GradeForm {
     enum Action: String, CaseIterable {
-        case set, excuse, clear, accept, exclude, lift, minutes, link, window, retake
+        case set, excuse, clear, accept, exclude, lift, minutes, end, undo, link, window, retake
     }
 
     let target: GradeRequest
@@ -16,7 +16,7 @@ struct GradeForm {
     private var request: ClassRequest { target.request }
 
     func perform() throws -> Response {
-        if ![.minutes, .link].contains(Action(rawValue: request.fields["do"] ?? "")) {
+        if ![.minutes, .end, .undo, .link].contains(Action(rawValue: request.fields["do"] ?? "")) {
             try request.requireInstructor()
         }
         try target.storedValues.requireUnchanged(since: request.fields)
@@ -30,6 +30,8 @@ struct GradeForm {
         case .exclude: preview = try setAccepted(false)
         case .lift: preview = try liftLimit()
         case .minutes: preview = try ExamTimeForm(target).addMinutes()
+        case .end: preview = try ExamTimeForm(target).endNow()
+        case .undo: preview = try ExamTimeForm(target).undo()
         case .link: return try ExamTimeForm(target).issueLink()
         case .window: preview = try ExamTimeForm(target).setWindow()
         case .retake: preview = try ExamTimeForm(target).grantRetake()

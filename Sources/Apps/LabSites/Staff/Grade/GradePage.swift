@@ -34,7 +34,7 @@ struct GradePage {
               <div class="stack">
                 <section class="card box roomy">
                   <div class="grade-head"><h2><bdi>\(person.name)</bdi>\(target.member.identifierNote)</h2>\(breakdown)</div>
-                  \(if: hasUnreleasedPoints, unreleased)\(platformRows)
+                  \(if: hasUnreleasedPoints, unreleased)\(experiments)\(platformRows)
                   <p class="buttons">\(links)</p>
                 </section>
                 \(limit)\(otherWork)\(details.timeline == nil ? history : nil)
@@ -43,6 +43,15 @@ struct GradePage {
             </div>
             \(details.timeline?.markup)
             """)
+    }
+
+    /// How much the learner has tried out in an exam.
+    private var experiments: Markup? {
+        let statuses = target.work.attempts.filter { $0.origin == .exam && $0.status.results != nil }.map(\.status)
+        guard !statuses.isEmpty else { return nil }
+        let checks = statuses.compactMap(\.checks).reduce(0, +)
+        let undos = statuses.compactMap(\.undos).reduce(0, +)
+        return "<p class=\"dim\" id=\"experiments\">Used \(counted(checks, "Check")) and \(counted(undos, "Undo")).</p>"
     }
 
     private var hasUnreleasedPoints: Bool {
@@ -132,13 +141,9 @@ struct GradePage {
               \(Markup.submit($0, $0 == .accept ? "Accept" : "Stop accepting", style: "small"))</form>
             """
         }
-        var counts = ""
-        if work.attempt.header.scoring == .deferred, let checks = work.status.checks, let undos = work.status.undos {
-            counts = "\(note.isEmpty ? "" : ", ")\(counted(checks, "Check")), \(counted(undos, "Undo"))"
-        }
         return """
             <li><span><a href="\(url: path)">\(counted(work.status.points, "point")), started \(request.dates.text(work.attempt.began))</a> <span
-              class="dim">\(note)\(counts)</span></span>\(canChange ? form : nil)</li>
+              class="dim">\(note)</span></span>\(canChange ? form : nil)</li>
             """
     }
 
@@ -163,7 +168,7 @@ struct GradePage {
         return """
             <form class="card box roomy" method="post" action="\(url: target.path)">
               <h2>Change grade</h2>\(target.storedValues.markup())
-              <p class="dim">Later work does not change a grade that you set.</p>
+              <p class="dim">A grade that you set is final: later work, regrades and written answers that are graded later do not change it.</p>
               <label class="field"><span>Grade <span class="dim">of \(Points.text(target.maximum))</span></span>
                 <input type="number" name="points" value="\(points)" min="0" max="\(Points.text(target.maximum))" step="any">
               </label>

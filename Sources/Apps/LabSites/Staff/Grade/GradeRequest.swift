@@ -43,11 +43,10 @@ struct GradeRequest {
     var person: Person { member.person }
     var path: String { request.address.grade(of: person.id, lab: lab) }
     var storedValues: StoredValues {
-        let (override, time): (GradeOverride?, ExamTime?) = (grade?.override, schedule.examTimes[person.id]?[lab])
+        let override = grade?.override
+        let adjustments = schedule[adjustmentsOf: person.id, in: lab].map(\.id)
         let retaken: Int = work.attempts.count { $0.cutoff != nil }
         return StoredValues(
-            state:
-                "\(maximum) \(override?.share ?? -1) \(override?.reason ?? "") \(time?.extraMinutes ?? 0) \(time?.ends ?? 0) \(retaken)"
-        )
+            state: "\(maximum) \(override?.share ?? -1) \(override?.reason ?? "") \(adjustments) \(retaken)")
     }
 }

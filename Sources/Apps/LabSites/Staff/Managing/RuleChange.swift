@@ -37,7 +37,7 @@ struct RuleChange {
         let exams = ExamChanges(request: request, old: old, new: schedule)
         let decision = Decision(
             request: request, reason: reason, path: path, tab: tab, back: back, people: people, question: question,
-            warnings: try warnings + practiceWarnings(in: schedule) + exams.warnings + exams.checkOtherClasses())
+            warnings: try warnings + practiceWarnings(in: schedule) + exams.check())
         return try decision.make {
             if schedule != old { try request.classes.save(schedule, replacing: old) }
             try request.classes.add(
@@ -50,6 +50,12 @@ struct RuleChange {
             }
             for (person, times) in schedule.examTimes where times != old.examTimes[person] {
                 guard stored.examTimes[person] == old.examTimes[person] else { throw StaleForm() }
+            }
+            for exam in old.exams.keys {
+                for person in exams.adjusted(in: exam)
+                where stored[adjustmentsOf: person, in: exam] != old[adjustmentsOf: person, in: exam] {
+                    throw StaleForm()
+                }
             }
         }
     }

@@ -19,12 +19,24 @@ struct PointsRelease {
     private var lab: String { target.lab.id }
     private var path: String { request.address.questions(of: lab) }
 
+    /// Such an exam is only released as a whole.
+    private var deferredExam: Exam? {
+        guard let rules = target.schedule.assignments[lab], rules.checksPerStep != nil else { return nil }
+        return rules.exam.flatMap { target.schedule.exams[$0] }
+    }
+
     /// Nil if there is nothing to release.
     var markup: Markup? {
         let hasAnswers = target.answers.contains(where: \.answer.hasPoints)
         guard let rules = target.schedule.assignments[lab], rules.isGraded, rules.withholdsWrittenPoints,
             target.lab.hasWrittenPoints || hasAnswers
         else { return nil }
+        if let exam = deferredExam {
+            return """
+                <div class="card action-bar"><p><b>Not released.</b> Learners see these points once you release the exam.</p>
+                  <a class="button" href="\(url: request.address.exam(exam, ""))">Go to the exam</a></div>
+                """
+        }
         let isReady = hasAnswers && !target.answers.contains(where: \.answer.awaitsGrade)
         let control: Markup =
             request.isInstructor && request.labClass.ended == nil
@@ -38,6 +50,7 @@ struct PointsRelease {
 
     func perform() throws -> Response {
         _ = try request.staff.action(Action.self)
+        guard deferredExam == nil else { throw SiteError(.conflict, "Release the exam on its dashboard.") }
         var change = try RuleChange(request)
         change.schedule.assignments[lab]?.withholdsWrittenPoints = false
         if case let ungraded = target.answers.count(where: \.answer.awaitsGrade), ungraded > 0 {

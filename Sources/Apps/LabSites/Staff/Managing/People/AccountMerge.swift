@@ -77,6 +77,9 @@ struct AccountMerge {
             let other = choice(for: lab) == source.id ? target.id : source.id
             schedule.examStarts[other]?[lab] = nil
             schedule.examTimes[other]?[lab] = nil
+            if schedule.exams[lab] != nil {
+                schedule[adjustmentsOf: other, in: lab].removeAll { $0.stopsClock || $0.earliestEnd != nil }
+            }
             let others = attempts.filter { $0.person != choice(for: lab) }.map(\.attempt.id)
             try classes.setAside(others, in: request.labClass.id)
         }

@@ -58,6 +58,12 @@ struct EndWarnings {
         {
             warnings.append("The exam \(title) will close, which releases its solutions.")
         }
+        if let rules = schedule.rules(of: exam.id), rules.checksPerStep != nil, rules.solutions == .withheld,
+            !schedule.sittings(of: exam).isEmpty
+        {
+            warnings.append(
+                "The exam \(title) is not released. Neither learners nor a learning platform will get its grades.")
+        }
         return warnings
     }
 
