@@ -59,7 +59,7 @@ def test_rehearse_and_continue_in_the_sandbox(learner, assert_accessible):
     page.get_by_label("Size", exact=True).fill("20 GB")
     page.get_by_label("Number of shards").fill("3")
     page.get_by_role("button", name="Rehearse").click()
-    page.get_by_text("The largest jumbo chunks begin at { tenant: ").wait_for()
+    page.get_by_text("The largest jumbo chunks hold { tenant: ").wait_for()
     page.get_by_label("Moment of the rehearsal").fill("0")
     assert page.locator("#rehearsal figure:visible figcaption b").inner_text() == "Balancer"
     assert_accessible(person, "rehearsal")

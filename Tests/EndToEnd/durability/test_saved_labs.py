@@ -70,14 +70,14 @@ def test_verify_grades_the_servers_work_after_an_edit(program, data, serve):
         for line in (SOLUTION, ":check"):
             learner.type(line)
     save(program, LAB_TEXT.replace("== 1", "== 2"))
-    for options in ([], ["--labs", "labs"]):
-        assert "4 of 4 points" in program.output("verify", data, *options)
-    assert "Ada" in program.output("class", data)
+    report = program.output("verify", "--data-dir", data)
+    assert "4 of 4 points" in report
+    assert "as the server offered it" in report
+    assert "Ada" in program.output("class", "--data-dir", data)
 
-    # Anybody can hand in a data folder, so another file's editions count only in a trusted one.
-    (program.folder / "labs").rename(program.folder / "moved")
-    assert f"Ada, {LAB}: refused." in program.run("verify", data, "--labs", "moved").stdout
-    assert "as the server offered it" in program.output("verify", "--data-dir", data)
+    # Anybody can hand in a data folder, so its editions count only if it is trusted.
+    for options in ([], ["--labs", "labs"]):
+        assert f"Ada, {LAB}: refused." in program.run("verify", data, *options).stdout
 
 
 def test_a_second_server_that_fails_on_the_port_loads_nothing(program, data):

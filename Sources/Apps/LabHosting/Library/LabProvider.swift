@@ -49,7 +49,7 @@ package final class LabProvider: Sendable {
         warn: @escaping @Sendable (String) -> Void = { _ in }
     ) {
         var library = library
-        if reloading == .byStaff { library.offeredEditions = ClassStore(store).offeredEditions(isTrusted: true) }
+        if reloading == .byStaff { library.offeredEditions = ClassStore(store).offeredEditions }
         self.init(ParsedLibrary(library, store: store, reloading: reloading, warn: warn), store: store)
     }
 

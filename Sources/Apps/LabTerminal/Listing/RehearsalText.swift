@@ -29,6 +29,7 @@ package struct RehearsalText {
         }
         let first = rehearsal.outcomes[0]
         let time = row("Time until even") {
+            guard $0.hasMoved || !$0.isEven else { return "nothing moves: too little data" }
             let span = Figure.span(minutes: Int64(($0.seconds / 60).rounded(.up)))
             return $0.isEven ? span : "never; stops after \(span)"
         }
@@ -54,13 +55,13 @@ package struct RehearsalText {
     package var notes: [String] {
         let plan = rehearsal.plan
         var notes: [String] = []
-        let largest = rehearsal.outcomes[0].jumboChunks.prefix(Self.maxNamedChunks).map { chunk in
-            let fields = chunk.min.map { "\($0.key): \($0.value.excerpt)" }
+        let largest = rehearsal.outcomes[0].jumboChunks.prefix(Self.maxNamedChunks).map { chunk, value in
+            let fields = value.map { "\($0.key): \($0.value.excerpt)" }
             return "{ \(fields.joined(separator: ", ")) } (\(Figure.bytes(chunk.bytes)))"
         }
         if !largest.isEmpty {
             notes.append(
-                "The largest jumbo chunks begin at \(listed(largest)). The balancer marks only chunks that it has tried "
+                "The largest jumbo chunks hold \(listed(largest)). The balancer marks only chunks that it has tried "
                     + "to move. Add a field to the key, so that they can be split.")
         }
         for index in rehearsal.outcomes[0].latencies.indices {

@@ -21,7 +21,7 @@ extension ClassStore {
         _ server: LabSearchPath, withPacksOf classID: ClassID? = nil
     ) throws(StoreError) -> LabSearchPath {
         var server = server
-        server.offeredEditions = server.offeredEditions ?? offeredEditions(isTrusted: isTrusted(by: server))
+        if isTrusted(by: server) { server.offeredEditions = server.offeredEditions ?? offeredEditions }
         var (all, folders) = ([ClassPacks](), [LabsFolder]())
         let hidden: Set<String> = isTrusted(by: server) ? [] : Set(server.ids())
         for id in try classes().reversed().map(\.id) where classID == nil || id == classID {
@@ -43,8 +43,8 @@ extension ClassStore {
         return library
     }
 
-    package func offeredEditions(isTrusted: Bool) -> OfferedEditions {
-        OfferedEditions(isTrusted: isTrusted) { lab in
+    package var offeredEditions: OfferedEditions {
+        OfferedEditions { lab in
             ((try? progress.offeredEditions(of: lab)) ?? []).map { logic, isLoaded in
                 OfferedEditions.Edition(isLoaded: isLoaded) { try? progress.texts(logic: logic) }
             }

@@ -4,7 +4,7 @@ extension RosterTable {
     ///
     /// An upload is now stored only with titles that are recognised, so this does not change it.
     var asStored: RosterTable {
-        // They also read "Name" as the full name.
+        // Those releases also read "Name" as the full name.
         if let name = header.doubtfulName { return choosing(roles.indices.map { $0 == name ? .fullName : roles[$0] }) }
         guard missingColumn == .names, !header.identifiers.isEmpty, titles.count > 2 else { return self }
         let beginsWithUnknownColumns = (0..<2).allSatisfy { roles[$0] == nil && ColumnTitle(titles[$0]) == nil }

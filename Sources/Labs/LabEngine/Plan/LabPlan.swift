@@ -55,7 +55,9 @@ package struct LabPlan: Sendable {
         self.labCase = labCase
         self.variables = variables
         setup = SetupAction.plan(narrowed.setup, lab.data, words: words)
-        resultFiles = lab.resultFileFilter(words: words).map { ResultFiles(where: $0) }
+        resultFiles = lab.resultFileFilter(words: words).map {
+            ResultFiles(hasComputedNames: $0.isComputed, where: $0.includes)
+        }
         self.steps = steps
     }
 

@@ -33,7 +33,7 @@ extension SessionState {
             Shell(
                 database: plan.lab.database, constants: constants.filter { !hidden.contains($0.0) },
                 secrets: Dictionary(secrets) { first, _ in first }))
-        if plan.lab.legacy.hasSafeGrading { shell.protect(Set(shell.variableNames)) }
+        if plan.lab.origin.protectsGivenVariables { shell.protect(Set(shell.variableNames)) }
         shell.resultFiles = plan.resultFiles
         let hidesCase = plan.lab.hidesCases
         if plan.lab.fixesScenario { shell.scenario = ScenarioWatch(hidesFaults: hidesCase) }
@@ -71,7 +71,7 @@ extension SessionState {
         try runSetupAndGivenCode(of: step, in: plan.lab)
         let test = step.functionExercise?.test
         let learnersNames = step.given.isEmpty && test == nil ? [] : plan.learnersNames(from: step)
-        if plan.lab.legacy.hasSafeGrading, !step.given.isEmpty {
+        if plan.lab.origin.protectsGivenVariables, !step.given.isEmpty {
             shell.protect(Set(step.given.flatMap(\.globalNames)), except: learnersNames)
         }
         shell.recordResults(ofTest: test, learnersNames: learnersNames)

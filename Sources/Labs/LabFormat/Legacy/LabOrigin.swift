@@ -23,6 +23,9 @@ package struct LabOrigin: RawRepresentable, Sendable, Hashable, Codable {
     /// That decides the maximum of the edition's attempts.
     var skipsYAMLWithoutKeys: Bool { rawValue <= Self.release14.rawValue }
 
+    /// Whether given variables are read-only. Correct work in earlier editions may change them, as by sorting an array.
+    package var protectsGivenVariables: Bool { rawValue > Self.release14.rawValue }
+
     /// Whether the texts of written questions are part of the logic hash, by which stored work names its edition.
     package var hashesWrittenQuestions: Bool { rawValue > Self.release14.rawValue }
 }

@@ -12,8 +12,8 @@ package struct LegacySettings: Sendable, Hashable {
     package var hasStrictRisks = true
     /// Whether an answer's change counts even if the answer ends with a read.
     package var gradesAllWrites = true
-    /// Whether an answer's sort counts without `order=`, given variables and result files are protected, and `test`
-    /// fails for hard-coded answers and for any value of a variable.
+    /// Whether an answer's sort counts without `order=`, files with results are protected, and `test` fails for
+    /// hard-coded answers and for any value of a variable.
     package var hasSafeGrading = true
     /// False for a lab for 0.11.0 or earlier. It changes only the hash.
     package var hashesComposeSpecification = true

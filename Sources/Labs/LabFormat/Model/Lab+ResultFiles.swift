@@ -4,7 +4,7 @@ extension Lab {
     /// Returns whether a name may be that of a result file. Nil if the lab has none.
     ///
     /// A computed name is not known until the code runs, so it may be any that is not the learner's.
-    package func resultFileFilter(words: Substitution) -> (@Sendable (String) -> Bool)? {
+    package func resultFileFilter(words: Substitution) -> (isComputed: Bool, includes: @Sendable (String) -> Bool)? {
         guard legacy.hasSafeGrading else { return nil }
         let code = givenCode.filter(\.writesFiles)
         let quoted = code.flatMap(\.quotedWrittenFiles)
@@ -13,13 +13,13 @@ extension Lab {
         guard calls.count > quoted.count || hasTemplate else {
             let names = Set(withoutLearnersFiles(quoted).map(words.text))
             if names.isEmpty { return nil }
-            return { names.contains($0) }
+            return (false, { names.contains($0) })
         }
         let texts = learnersTexts.map(words.text)
-        return { name in !texts.contains { $0.contains(name) } }
+        return (true, { name in !texts.contains { $0.contains(name) } })
     }
 
-    /// Those that the lab both writes and reads with the name in quotes. They are part of the edition.
+    /// The result files that the lab both writes and reads with the name in quotes, which are part of the edition.
     package var resultFiles: [String] {
         guard legacy.hasSafeGrading else { return [] }
         let given = givenCode + steps.flatMap(\.exercises).compactMap(\.test?.text)

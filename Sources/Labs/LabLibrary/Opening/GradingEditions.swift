@@ -56,7 +56,7 @@ package final class GradingEditions: Sendable {
         guard !named.ids().isEmpty || !referenced.isEmpty else { throw LabsFolder.noLabs(in: folder) }
         var path = library.replacingOwn(with: named)
         path.earlierVersions = { _ in [] }
-        path.offeredEditions?.isTrusted = false
+        path.offeredEditions = nil
         self.library = path
         let others = referenced.isEmpty ? [] : Array(Self.sources(of: path).dropFirst())
         sources =
@@ -145,7 +145,8 @@ package final class GradingEditions: Sendable {
     }
 
     private func read(_ lab: String, offered: OfferedEditions.Edition) -> GradingEdition? {
-        guard let texts = offered.texts(), library.offeredEditions?.counts(texts, of: lab, own: library.own) == true,
+        // Bundled labs have relative paths. They never count here, because the program has each release's labs.
+        guard let texts = offered.texts(), texts.path.hasPrefix("/"),
             let edition = try? PlayableLab.edition(texts)
         else { return nil }
         guard offered.isLoaded, let own = library.own, own.bytes(lab + ".md") == Array(texts.lab.utf8) else {

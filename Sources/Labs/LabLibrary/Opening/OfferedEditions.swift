@@ -14,17 +14,9 @@ package struct OfferedEditions: Sendable {
         }
     }
 
-    /// If false, only earlier states of the files in the user's own folder count.
-    var isTrusted: Bool
     let editions: @Sendable (_ lab: String) -> [Edition]
 
-    package init(isTrusted: Bool, editions: @escaping @Sendable (_ lab: String) -> [Edition]) {
-        self.isTrusted = isTrusted
+    package init(editions: @escaping @Sendable (_ lab: String) -> [Edition]) {
         self.editions = editions
-    }
-
-    /// Bundled labs have relative paths. They never count here, because the program has each release's labs.
-    func counts(_ texts: LogicTexts, of lab: String, own: LabsFolder?) -> Bool {
-        isTrusted ? texts.path.hasPrefix("/") : texts.path == own?.path(lab + ".md")
     }
 }

@@ -6,6 +6,7 @@ import ShellSyntax
 /// It is recognised by its identity, so a learner's function of the same name gives no result.
 struct ExerciseTest: Sendable {
     let function: Reference?
+    /// The test's text, without a final semicolon or comment.
     let source: String
     /// Nil if they depend on a variable that the test's text declares.
     let arguments: [Expression.Element]?
@@ -16,9 +17,10 @@ struct ExerciseTest: Sendable {
 
     /// Where the test's statements begin in an input that ends with them; nil for any other input.
     func start(in input: String, parsed program: Program) -> Int? {
-        let reversed = input.utf8.reversed().drop { $0 <= UInt8(ascii: " ") }
-        guard function != nil, reversed.starts(with: source.utf8.reversed()) else { return nil }
-        let start = reversed.count - source.utf8.count
+        guard function != nil, let end = program.statements.last?.span.end,
+            input.utf8.prefix(end).reversed().starts(with: source.utf8.reversed())
+        else { return nil }
+        let start = end - source.utf8.count
         return program.statements.contains { $0.span.start == start } ? start : nil
     }
 }
@@ -32,10 +34,11 @@ extension Shell {
             state.client.test = nil
             return
         }
+        let statements = source.utf8.prefix(program.statements.last?.span.end ?? 0)
         let call = program.lastCall
         let usedNames = call?.arguments.flatMap(\.expression.identifiers) ?? []
         state.client.test = ExerciseTest(
-            function: call.flatMap { labFunction($0.name) }, source: source,
+            function: call.flatMap { labFunction($0.name) }, source: String(decoding: statements, as: UTF8.self),
             arguments: program.globalNames.isDisjoint(with: usedNames) ? call?.arguments : nil,
             learnersNames: learnersNames)
     }

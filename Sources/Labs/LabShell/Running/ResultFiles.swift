@@ -7,11 +7,15 @@ package import Signatures
 /// If a learner writes one, the lab's code and checks still read what was there before.
 package struct ResultFiles: Sendable {
     private let mayHoldResult: @Sendable (String) -> Bool
+    fileprivate let hasComputedNames: Bool
     /// The step's exceptions.
     package var allowed: [ScenarioEntry] = []
 
     /// - Parameter mayHoldResult: Gets a file's name.
-    package init(where mayHoldResult: @escaping @Sendable (String) -> Bool) { self.mayHoldResult = mayHoldResult }
+    package init(hasComputedNames: Bool, where mayHoldResult: @escaping @Sendable (String) -> Bool) {
+        self.hasComputedNames = hasComputedNames
+        self.mayHoldResult = mayHoldResult
+    }
 
     fileprivate func protects(_ name: String) -> Bool {
         let isAllowed = allowed.contains { entry in
@@ -50,6 +54,8 @@ extension Machine {
         case "files.read" where resultFiles == nil && arguments.count == 1:
             guard let original = originals[name] else { return reply }
             guard let text = original else {
+                // A given function may be meant to read a file whose name the learner chooses.
+                if state.resultFiles?.hasComputedNames == true { return reply }
                 throw CommandError.badValue("\(name) does not count, because the lab's code did not write it.")
             }
             return .string(text)

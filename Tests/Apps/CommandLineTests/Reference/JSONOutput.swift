@@ -239,7 +239,7 @@ struct JSONOutput: Sendable {
             "rehearsal": """
             beside `keys`, with `--rehearse`: `key`, `copySpeed`, `rate`, `rangeBytes`, `balancer` and `resharding`. \
             The last two have `seconds`, `even`, `shards` (`name`, `bytes`, `peakDiskBytes`), `jumboBytes`, \
-            `jumboChunks` (`min`, `max`, `bytes`) and `queries` (`p95BeforeMs`, `p95MeanwhileMs`, `p95AfterMs`, \
+            `jumboChunks` (`min`, `max`, `value`, `bytes`) and `queries` (`p95BeforeMs`, `p95MeanwhileMs`, `p95AfterMs`, \
             `minThroughput`). `resharding` also has `numInitialChunks`
             """,
         ])

@@ -13,7 +13,7 @@ import Testing
         let calls = 0
         const isRight = (f, n) => f(Math.abs(n)) == factors.twice.by * n
         const tryAll = f => ({ inputs, passes: inputs.map(f).length == 3 && [...inputs, ...extra].every(n => isRight(f, n)) })
-        const smallest = f => pairs.map(f).join()
+        const smallest = f => pairs.map(f).join(), first = () => pairs[0]
         ```
 
         ```exercise test="tryAll(double)" "Double a number"
@@ -79,6 +79,18 @@ import Testing
     func sharing(code: String, output: String) throws {
         var session = try Self.session()
         #expect(session.type(.command(code)).printed == output)
+    }
+
+    @Test(
+        "A given variable is writable if a solution changes it, also through another name",
+        arguments: [
+            ("const pair = pairs[0]; pair[0] = 1", true), ("for (const pair of pairs) pair.pop()", true),
+            ("pairs.forEach(pair => { pair[0]++ })", true), ("first().pop()", true),
+            ("const f = () => { const pairs = []; pairs.push(1) }", false), ("[...pairs].sort()", false),
+        ])
+    func solutionChanges(code: String, isWritable: Bool) throws {
+        var session = try Self.session(extra: "```shell solution \"Other\"\n\(code)\n```\n")
+        #expect(session.type(.command("pairs.pop()")).errors.isEmpty == isWritable)
     }
 
     @Test("Later given code reads the lab's values")

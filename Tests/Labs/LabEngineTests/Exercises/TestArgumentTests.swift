@@ -38,6 +38,7 @@ import Testing
             ("tryAll(double, [1, 5, 9])", "tryAll(n => 2 * n, [1,5,9])", true),
             ("tryAll(double, [1, 5, 9])", "const own = [1, 5, 9]; tryAll(n => own.length = 0, own)", false),
             ("tryAll(double, [1, 5, 9])", "tryAll(n => 2 * n, inputs); tryAll(n => n, [3])", true),
+            ("tryAll(n => double(n))", "const double = n => 2 * n; tryAll(n => double(n)); // Again", true),
             ("tryAll(double)", "tryAll(n => n, [])", false),
             ("tryAll(double)", "tryAll(n => 2 * n)", true),
             ("tryAll(double, inputs)", "const inputs = []; tryAll(n => n, inputs)", false),

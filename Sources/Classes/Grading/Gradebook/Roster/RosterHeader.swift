@@ -92,8 +92,11 @@ struct RosterHeader: Sendable {
 
     /// Whether "Name" has mostly single words, and a column with an unknown title could hold the rest of the names.
     private func mayBePartial(_ name: Int) -> Bool {
-        guard meanings[name] == .name, mostCells(in: name, satisfy: { !$0.contains(" ") && !$0.contains(",") }) == true
-        else { return false }
+        // Scripts without capital letters, such as Chinese, write a full name without a space.
+        func isOneWord(_ cell: String) -> Bool {
+            !cell.contains(" ") && !cell.contains(",") && cell.contains(where: \.isCased)
+        }
+        guard meanings[name] == .name, mostCells(in: name, satisfy: isOneWord) == true else { return false }
         return columns(titled: nil).contains { column in
             let hasWords = mostCells(in: column) { cell in
                 cell.contains(where: \.isLetter) && !cell.contains { $0.isNumber || $0 == "@" }

@@ -30,10 +30,12 @@ package struct Rehearsal: Sendable {
         package var initialChunks: Int?
         package var shards: [(name: String, bytes: Int64, peakDiskBytes: Int64)] = []
         /// The largest first.
-        package var jumboChunks: [ChunkFacts] = []
+        /// Each has the value of the shard key's fields that its documents share.
+        package var jumboChunks: [(chunk: ChunkFacts, value: BSONDocument)] = []
+        package var hasMoved: Bool { shards.count(where: { $0.bytes > 0 }) > 1 }
         package var latencies: [Latency] = []
 
-        package var jumboBytes: Int64 { jumboChunks.reduce(0) { $0 + $1.bytes } }
+        package var jumboBytes: Int64 { jumboChunks.reduce(0) { $0 + $1.chunk.bytes } }
     }
 
     /// Receives the sandbox at regular intervals, and at the end of each method.
@@ -69,8 +71,11 @@ extension Rehearsal.Outcome {
         let sizes = shards.map { shard -> BSONValue in
             ["name": .string(shard.name), "bytes": .int64(shard.bytes), "peakDiskBytes": .int64(shard.peakDiskBytes)]
         }
-        let jumbos = jumboChunks.map { chunk -> BSONValue in
-            ["min": .document(chunk.min), "max": .document(chunk.max), "bytes": .int64(chunk.bytes)]
+        let jumbos = jumboChunks.map { chunk, value -> BSONValue in
+            [
+                "min": .document(chunk.min), "max": .document(chunk.max), "value": .document(value),
+                "bytes": .int64(chunk.bytes),
+            ]
         }
         let queries = latencies.map { latency -> BSONValue in
             [

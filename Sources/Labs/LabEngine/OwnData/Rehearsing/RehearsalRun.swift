@@ -122,10 +122,26 @@ final class RehearsalRun {
         outcome.shards = cluster.shardFacts.map {
             ($0.name, cluster.ownedBytes(of: plan.namespace, on: $0.id), sandbox.peakDiskBytes(of: $0.id))
         }
-        outcome.jumboChunks = try cluster.chunkFacts(plan.namespace).filter(\.jumbo).sorted { $0.bytes > $1.bytes }
+        var copy = sandbox
+        let jumboChunks = try cluster.chunkFacts(plan.namespace).filter(\.jumbo).sorted { $0.bytes > $1.bytes }
+        outcome.jumboChunks = jumboChunks.map { ($0, keyValue(in: $0, on: &copy)) }
         let sizes = outcome.shards.map(\.bytes).sorted()
         // The balancer tolerates a difference of three ranges.
         outcome.isEven = sizes[sizes.count - 1] - sizes[0] <= 3 * plan.rangeBytes(in: cluster)
+    }
+
+    /// A chunk's bounds may be `MinKey` or hashes, so this reads one of its documents.
+    private func keyValue(in chunk: ChunkFacts, on sandbox: inout Sandbox) -> BSONDocument {
+        let find: BSONDocument = [
+            "find": .string(plan.file.collection), "min": .document(chunk.min), "max": .document(chunk.max),
+            "hint": .document(plan.key), "limit": 1,
+        ]
+        let batch = sandbox.run(find, database: DataFile.database)["cursor"]?.document?["firstBatch"]?.array
+        guard let document = batch?.first?.document else { return chunk.min }
+        let fields = plan.key.map { field in
+            (field.key, document.value(at: field.key.split(separator: ".").map(String.init)) ?? .null)
+        }
+        return BSONDocument(fields)
     }
 
     @discardableResult
