@@ -21,8 +21,9 @@ INCIDENTS = {
 EXPENSIVE = """
     elastic/consensus elastic/manager elastic/resource-scaling mongodb/auto-scaling mongodb/connection-pools
     mongodb/queries mongodb/regional-reads mongodb/removing-a-shard mongodb/safe-writes mongodb/shard-keys
-    mongodb/unique-values on-call/full-disk on-call/slow-writes operations/maintenance patterns/architecture
-    patterns/cap patterns/load-balancing patterns/partitioning platform/alerts platform/stress-test scale-up/execute""".split()
+    mongodb/unique-values on-call/full-disk on-call/slow-writes operations/maintenance operations/migration
+    patterns/architecture patterns/cap patterns/load-balancing patterns/partitioning platform/alerts
+    platform/stress-test scale-up/execute""".split()
 
 
 @pytest.fixture(scope="module")
