@@ -112,7 +112,7 @@ def test_every_answer_on_the_screen_counts(program, browser, screenshot, sample,
         learner.press("Run code")
         check("editor")
         page.locator("#code-1").fill(QUERY)
-        expect(page.locator(".editor .save-state")).to_have_text("Saved")
+        expect(page.locator(".editor .save-state")).to_have_text("Saved", timeout=20_000)
         page.evaluate("localStorage.clear()")
         page.reload()
         expect(page.locator("#code-1")).to_have_value(QUERY)

@@ -3,7 +3,9 @@ import { openTab } from './page.js'
 import { setStatus } from './status.js'
 
 const typingPauseMs = 700
-const intervalMs = 2000
+const retryMs = 2000
+// Keeps the load of a whole room that types small.
+const editorIntervalMs = 4000
 // In the last seconds, everything is saved at once.
 const finalSeconds = 5
 
@@ -132,7 +134,7 @@ document.addEventListener('input:sent', ({ detail: { form, data, isAccepted } })
 
 document.addEventListener('page:idle', () => {
   queued.clear()
-  if (unsaved.size) saveSoon([...unsaved.values()].includes(true) ? intervalMs : typingPauseMs)
+  if (unsaved.size) saveSoon([...unsaved.values()].includes(true) ? retryMs : typingPauseMs)
 })
 
 document.addEventListener('page:update', () => {
@@ -178,8 +180,9 @@ addEventListener('beforeunload', (event) => {
   saveAll()
   event.preventDefault()
 })
+document.addEventListener('focusout', ({ target }) => target.matches?.('[data-code-url]') && saveEditor(target))
 document.addEventListener('visibilitychange', saveAll)
-setInterval(() => { for (const field of editors()) if (!draftOf(field).request) saveEditor(field) }, intervalMs)
+setInterval(() => { for (const field of editors()) if (!draftOf(field).request) saveEditor(field) }, editorIntervalMs)
 
 // The learner can answer before this script has loaded.
 for (const input of document.querySelectorAll('.autosave input:not([type=hidden])')) {

@@ -44,8 +44,9 @@ enum TypingClass: CaseIterable {
         """
     private static let words = "a shard key with many distinct values distributes inserts evenly".split(separator: " ")
     private static let saves = 15
-    private static let secondsBetweenSaves = 2.0
 
+    /// As in the pages' scripts.
+    private var secondsBetweenSaves: Double { self == .editor ? 4 : 2 }
     private var size: Int { self == .editor ? 300 : 500 }
     /// The part of the lab's URL that takes the drafts.
     private var part: String { self == .editor ? "code" : "draft" }
@@ -60,22 +61,23 @@ enum TypingClass: CaseIterable {
         let clients = try learners.map { _ in try ServeClient(port: server.port) }
         let (start, cpuAtStart) = (ContinuousClock.now, server.processes.cpuSeconds)
         let saved = try Array(learners.indices).mapInThreads { number -> Bool in
-            let due = start + .seconds(Self.secondsBetweenSaves * Double(number) / Double(learners.count))
+            let due = start + .seconds(secondsBetweenSaves * Double(number) / Double(learners.count))
             clients[number].signIn(learners[number].token)
-            return (try? Self.write(to: learners[number].url, clients[number], number: number, from: due)) != nil
+            return (try? write(to: learners[number].url, clients[number], number: number, from: due)) != nil
         }
         guard !saved.contains(false) else {
             throw PlainError("The benchmarked server did not save every draft.", kind: .bug)
         }
         // Dividing by the planned time keeps a server that falls behind from looking cheaper.
-        let cores = (server.processes.cpuSeconds - cpuAtStart) / (Double(Self.saves) * Self.secondsBetweenSaves)
+        let cores = (server.processes.cpuSeconds - cpuAtStart) / (Double(Self.saves) * secondsBetweenSaves)
         let field = self == .editor ? "the text of an editor" : "a written answer"
         return BenchResult(
             name: self == .editor ? "serve-typing-code" : "serve-typing", value: cores, unit: "cores", better: .lower,
             wanted: self == .editor ? 0.1 : 0.25,
             conditions: Conditions.with(
                 "CPU time of the server and its workers per second, while \(learners.count) learners in a timed exam "
-                    + "each save \(field) of up to \(WrittenQuestion.maxWords) words every two seconds"))
+                    + "each save \(field) of up to \(WrittenQuestion.maxWords) words every \(Int(secondsBetweenSaves)) seconds"
+            ))
     }
 
     /// Returns each learner's cookie, and the URL to which their page sends drafts.
@@ -100,18 +102,18 @@ enum TypingClass: CaseIterable {
     }
 
     /// The learners' answers start at different lengths. Like a page, each also asks once for the time that is left.
-    private static func write(to url: String, _ client: ServeClient, number: Int, from start: ContinuousClock.Instant)
+    private func write(to url: String, _ client: ServeClient, number: Int, from start: ContinuousClock.Instant)
         throws
     {
         var base = ""
-        for save in 0..<saves {
+        for save in 0..<Self.saves {
             let due: ContinuousClock.Instant = start + .seconds(Double(save) * secondsBetweenSaves)
             Thread.sleep(forTimeInterval: max((due - ContinuousClock.now) / .seconds(1), 0))
-            let length: Int = number * 37 % (WrittenQuestion.maxWords - 2 * saves) + 2 * (save + 1)
-            let text: String = (0..<length).map { words[$0 % words.count] }.joined(separator: " ")
+            let length: Int = number * 37 % (WrittenQuestion.maxWords - 2 * Self.saves) + 2 * (save + 1)
+            let text: String = (0..<length).map { Self.words[$0 % Self.words.count] }.joined(separator: " ")
             try client.save(text, at: "\(url)&inputs=0&base=\(base)&writer=\(number)&sequence=\(save + 1)")
             base = AttemptStatus.Written.digest(of: text)
-            if save == number % saves { _ = try client.page("\(path)/time") }
+            if save == number % Self.saves { _ = try client.page("\(Self.path)/time") }
         }
     }
 }
