@@ -234,7 +234,7 @@ def test_a_page_notices_minutes_after_handing_in(exam, start, assert_accessible)
     person.button("Hand in").click()
     person.page.get_by_text("You have handed in.").wait_for()
     exam.add_minutes("Early", 10)
-    eventually(lambda: 500 < seconds_left(person) <= 600, "the added time", timeout=15)
+    person.page.get_by_role("timer").filter(has_text=re.compile(r"^9:\d\d left")).wait_for()
 
 
 def test_old_tab_in_conflict_at_the_end(exam, start, other_computer):

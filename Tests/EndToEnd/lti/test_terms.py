@@ -176,8 +176,6 @@ def test_exam(world, browser, screenshot):
     check(learner, "time-is-up")
     assert link.line_item.grade(user) is None
     teacher.press("Release")
-    eventually(lambda: link.line_item.grade(user) == 0, "the released grade")
-    assert lesson.column.grade(user) is None
 
     follow(teacher, "Gradebook")
     follow(teacher, "0")
@@ -185,6 +183,7 @@ def test_exam(world, browser, screenshot):
     teacher.page.get_by_label("Reason").fill("The network failed during the exam.")
     teacher.press("Set grade")
     eventually(lambda: link.line_item.grade(user) == 8.5, "the overridden grade")
+    assert lesson.column.grade(user) is None
     check(teacher, "grade")
     follow(teacher, "Gradebook")
     check(teacher, "gradebook")

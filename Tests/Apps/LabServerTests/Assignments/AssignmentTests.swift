@@ -55,7 +55,7 @@ struct AssignmentTests {
         try lab.assign(.exam) { $0.minutes = 600 }
         #expect(try lab.grade() == "no grade")
         try await lab.send(["do": "start"])
-        #expect(try await lab.get().body.contains("0 of 8 points"))
+        #expect(try await lab.get().body.contains("Worth 8 points"))
         try await lab.type("1")
         let again = try await lab.send(["do": "again"])
         #expect(again.status == 409 && again.body.contains("allows 1 attempt"))

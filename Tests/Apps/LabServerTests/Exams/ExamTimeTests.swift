@@ -36,6 +36,7 @@ struct ExamTimeTests {
     private func handIn(as user: ManagedSite.User? = nil) async throws {
         let answer = try await site.post("\(midterm.path)/hand-in", [:], as: user ?? midterm.learner)
         try #require(answer.status == 303)
+        TestClock.tick()
     }
 
     private func score(of user: ManagedSite.User? = nil) throws -> Double? {
@@ -125,7 +126,6 @@ struct ExamTimeTests {
         #expect(question.contains(/(?s)Step 1: question 1.*Not started/))
         try await handIn()
         #expect(try midterm.grade() == "30 of 50")
-        try midterm.pass(minutes: 1)
         #expect(try await site.get(midterm.path, as: midterm.learner).body.contains("You have handed in."))
         #expect(try await site.get("/labs/own/second", as: midterm.learner).status == 403)
 
