@@ -164,6 +164,8 @@ import Testing
         ("[{ name: 'r', rate: 1, find: { k: '$$doc.missing' } }]", "no matching document"),
         ("[{ name: 'r', rate: 1, find: { $bad: 1 } }]", "unknown top level operator"),
         ("[{ name: 'r', rate: 1, insert: { _id: 1 } }]", "must not set _id"),
+        ("[{ name: 'r', rate: 1, insert: { a: { b: '$$next' } } }]", "only top-level fields"),
+        ("[{ name: 'r', rate: 1, update: { typo: 1 } }]", "matches no stored document"),
     ])
     func refusesAWrongRequest(_ requests: String, message: String) {
         var bench = Bench()

@@ -225,9 +225,9 @@ struct HostPlanDrawing {
     /// `--shardsvr` on the lower edge, or an S in the corner of a low box.
     private func drawBadge(on box: Rect) {
         guard box.height < 45 || canvas.isNarrow else {
-            let badge = Rect(centre: box.bottom.moved(0, 1), 74, 15)
+            let badge = Rect(centre: box.bottom.moved(0, 1), 82, 15)
             canvas.rect(badge, .solid, .text, radius: 7, key: "badge")
-            canvas.text("--shardsvr", at: badge.centre, .small, .card, anchor: .middle, maxWidth: 70, key: "flag")
+            canvas.text("--shardsvr", at: badge.centre, .small, .card, anchor: .middle, maxWidth: 74, key: "flag")
             return
         }
         let centre = Point(box.maxX - 3, box.maxY - 2)

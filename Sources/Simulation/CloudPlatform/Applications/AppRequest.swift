@@ -62,6 +62,9 @@ struct AppRequest: Sendable {
         guard kind != .insert || given["_id"] == nil else {
             throw .badValue("app.start: \"\(name)\" must not set _id, because each insert gets a new ObjectId.")
         }
+        guard kind != .insert || !given.contains(where: { $0.key.contains(".") || $0.value.hasNestedCounter }) else {
+            throw .badValue("app.start: \"\(name)\" can set only top-level fields, also with $$next and $$now.")
+        }
         let namespace = try options.string("collection").map(Namespace.init(parsing:)) ?? standard
         if kind == .insert { try cluster.requireInsertable(namespace) }
         template = QueryTemplate(namespace: namespace, filter: given, options: fields, newest: nil)
@@ -71,6 +74,7 @@ struct AppRequest: Sendable {
                 for: template, matching: try Matcher(try options.options("from")?.document ?? [:]),
                 counters: given.filter { $0.value == Self.next }.map(\.key), in: cluster, generator: &generator)
             if kind != .insert { _ = try Matcher(filter(for: 0)) }
+            if kind == .update, try !matchesAnyDocument() { throw .badValue("Its filter matches no stored document.") }
         } catch {
             throw error.inside("app.start cannot send \"\(name)\"")
         }
@@ -86,6 +90,13 @@ struct AppRequest: Sendable {
     /// The template with the values of a sampled document.
     func filter(for document: Int) -> BSONDocument {
         template.filled { sample.documents[document].value(at: $0) ?? .null }
+    }
+
+    private func matchesAnyDocument() throws(CommandError) -> Bool {
+        for (index, document) in sample.documents.enumerated() where try Matcher(filter(for: index)).matches(document) {
+            return true
+        }
+        return false
     }
 
     /// The `_id` of the document that an operation inserts or looks for.
@@ -156,5 +167,13 @@ struct AppRequest: Sendable {
             else { return false }
             return kind == .insert || ProbeMark(operation.number ?? 0).isSet(in: stored)
         }
+    }
+}
+
+extension BSONValue {
+    /// Whether a document or an array has `$$next` or `$$now` inside, where an insert does not replace them.
+    fileprivate var hasNestedCounter: Bool {
+        let values = document?.map(\.value) ?? array ?? []
+        return values.contains { $0 == "$$next" || $0 == "$$now" || $0.hasNestedCounter }
     }
 }

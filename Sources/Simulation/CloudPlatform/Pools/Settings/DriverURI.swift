@@ -42,6 +42,7 @@ struct DriverURI: Sendable, Hashable {
         var tags: [BSONValue] = []
         for pair in halves.count > 1 ? halves[1].split(separator: "&") : [] {
             let halves = pair.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
+            guard !halves[0].contains("@") else { throw Self.problem("in a password, percent-encode / and ?") }
             guard halves.count == 2 else { throw Self.problem("\"\(pair)\" is not name=value") }
             if halves[0].lowercased() == "readpreferencetags" {
                 tags.append(.document(try Self.tagSet(halves[1])))
@@ -63,7 +64,8 @@ struct DriverURI: Sendable, Hashable {
         let hosts = text.split(separator: ",").map(String.init)
         guard !hosts.isEmpty else { throw problem("a host is needed after \"mongodb://\"") }
         for host in hosts {
-            let port = host.drop { $0 != ":" }
+            // An IPv6 address is in brackets.
+            let port = host[(host.lastIndex(of: "]") ?? host.startIndex)...].drop { $0 != ":" }
             guard port.isEmpty || UInt16(port.dropFirst()) ?? 0 > 0 else {
                 throw problem("a port must be from 1 to 65535. In a password, percent-encode / and ?")
             }
@@ -74,12 +76,12 @@ struct DriverURI: Sendable, Hashable {
     /// - Parameter parts: The texts before each `@`.
     private static func login(_ parts: ArraySlice<Substring>, database: String) throws(CommandError) -> Credentials? {
         guard let fields = parts.first?.split(separator: ":", omittingEmptySubsequences: false) else { return nil }
-        guard parts.count == 1, fields.count == 2, !fields[0].isEmpty else {
+        guard parts.count == 1, fields.count <= 2, !fields[0].isEmpty else {
             throw problem("a login must be user:password, with each @ and : in them percent-encoded")
         }
         return Credentials(
-            user: Credentials.percentDecoded(fields[0]), password: Credentials.percentDecoded(fields[1]),
-            database: database)
+            user: Credentials.percentDecoded(fields[0]),
+            password: Credentials.percentDecoded(fields.dropFirst().first ?? ""), database: database)
     }
 
     /// Parses a tag set such as "region:EU_WEST_1,provider:AWS". An empty set matches any member.
