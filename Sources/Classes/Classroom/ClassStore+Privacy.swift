@@ -101,6 +101,8 @@ extension ClassStore {
     private static func removeMember(_ person: PersonID, from classID: ClassID, _ db: Database) throws {
         try db.execute(sql: "DELETE FROM member WHERE class = ? AND person = ?", arguments: [classID, person])
         guard db.changesCount == 1 else { throw notAMember }
+        try db.execute(sql: "DELETE FROM exam_adjustment WHERE class = ? AND person = ?", arguments: [classID, person])
+        try DataStore.markSchedulesChanged(of: classID, db)
         // These rows refer to the class and the attempt, both of which stay.
         for table in ["attempt_check", "regrade"] {
             try db.execute(

@@ -84,6 +84,6 @@ package struct UnrunEditorJob: Sendable {
     /// Code that exceeds a limit is ignored, like code with an error.
     private func ignore(_ attempt: Int64, of learner: String) async throws {
         let store = host.store
-        try await host.pages.run(for: learner) { try store.removeCodeDrafts(ofAttempt: attempt) }
+        try await host.pages.run(for: learner) { try store.markCodeDraftsTried(ofAttempt: attempt) }
     }
 }

@@ -6,7 +6,7 @@ package struct Cutoffs: Sendable, Hashable, Codable {
     package let closes: Int64?
     /// In seconds.
     package let timeLimit: Int64?
-    /// Those that `started(at:)` has yet to apply to the clock.
+    /// The adjustments that `started(at:)` applies to the clock.
     var adjustments: [ExamAdjustment] = []
 
     package static let unlimited = Cutoffs(due: nil, closes: nil, timeLimit: nil)

@@ -15,7 +15,7 @@ extension ClassStore {
             SELECT attempt.id, attempt.learner, person, class, lab, cutoff
             FROM attempt JOIN class_attempt ON class_attempt.attempt = attempt.id
                 JOIN learner ON learner.id = attempt.learner
-            WHERE attempt.id IN (SELECT attempt FROM code_draft) AND origin <> 'other'
+            WHERE attempt.id IN (SELECT attempt FROM code_draft WHERE NOT is_tried) AND origin <> 'other'
             """
         return try progress.read { db in
             var schedules: [ClassID: Schedule] = [:]

@@ -71,8 +71,12 @@ extension Schedule {
 
     /// Whether the sitting is over, and its learner can see the solutions.
     package func allowsReview(of sitting: ExamSitting, now: Int64) -> Bool {
+        sitting.started != nil && isOverAndReleased(sitting, now: now)
+    }
+
+    private func isOverAndReleased(_ sitting: ExamSitting, now: Int64) -> Bool {
         let withheld = solutionsWithheldUntil(for: sitting.labs.first ?? sitting.exam.id) ?? .min
-        return sitting.started != nil && now > max(sitting.end, withheld)
+        return now > max(sitting.end, withheld)
     }
 
     /// Whether a learner who has sat an exam with deferred scoring has to wait for its release to see any points.
@@ -80,7 +84,7 @@ extension Schedule {
         guard rules(of: sitting.exam.id)?.checksPerStep != nil, sitting.started != nil || sitting.isRetake else {
             return false
         }
-        return !allowsReview(of: sitting, now: now)
+        return !isOverAndReleased(sitting, now: now)
     }
 
     /// Whether a learning platform has to wait for a person's grade in a column. An absentee's 0 waits too.

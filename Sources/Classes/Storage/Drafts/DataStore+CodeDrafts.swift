@@ -19,7 +19,8 @@ extension DataStore {
     package func save(_ drafts: [CodeDraft]) throws(StoreError) -> [StoreError?] {
         let statement = """
             INSERT INTO code_draft (attempt, exercise, step, inputs, clock, text) VALUES (?1, ?2, ?3, ?4, ?5, ?6)
-            ON CONFLICT (attempt, exercise) DO UPDATE SET step = ?3, inputs = ?4, clock = ?5, text = ?6
+            ON CONFLICT (attempt, exercise) DO UPDATE SET step = ?3, inputs = ?4, clock = ?5, text = ?6,
+                is_tried = FALSE
             WHERE code_draft.inputs <= ?4
             """
         return try write(.concurrent, savesInput: true) { db in
@@ -46,8 +47,11 @@ extension DataStore {
         }
     }
 
-    package func removeCodeDrafts(ofAttempt id: Int64) throws(StoreError) {
-        try write(.concurrent) { try $0.execute(sql: "DELETE FROM code_draft WHERE attempt = ?", arguments: [id]) }
+    /// The drafts stay, because staff may reopen the sitting.
+    package func markCodeDraftsTried(ofAttempt id: Int64) throws(StoreError) {
+        try write(.concurrent) { db in
+            try db.execute(sql: "UPDATE code_draft SET is_tried = TRUE WHERE attempt = ?", arguments: [id])
+        }
     }
 
     /// Replays an attempt whose time is up, and adds the drafts that run without an error to its journal, with the time
@@ -78,7 +82,7 @@ extension DataStore {
         try write(.concurrent) { db in
             for draft in drafts {
                 try db.execute(
-                    sql: "DELETE FROM code_draft WHERE attempt = ? AND exercise = ? AND text = ?",
+                    sql: "UPDATE code_draft SET is_tried = TRUE WHERE attempt = ? AND exercise = ? AND text = ?",
                     arguments: [id, draft.exercise, draft.text])
             }
         }

@@ -175,9 +175,9 @@ struct ExamTimeTests {
         try await midterm.insert(in: "own/first")
         try midterm.pass(minutes: 61)
         let store = site.classes.progress
-        try store.write { try $0.execute(sql: "INSERT INTO code_draft SELECT id, 1, 1, 0, 0, '' FROM attempt") }
-        #expect(try await site.post(midterm.room, ["do": "release", "confirmed": "1"]).status == 409)
-        try store.write { try $0.execute(sql: "DELETE FROM code_draft") }
-        #expect(try await site.post(midterm.room, ["do": "release"]).body.contains("still pending for Learner 08"))
+        try store.write { try $0.execute(sql: "INSERT INTO code_draft SELECT id, 1, 1, 0, 0, '', FALSE FROM attempt") }
+        let question = try await site.post(midterm.room, ["do": "release"]).body
+        #expect(question.contains("has not run yet"))
+        #expect(question.contains("still pending for Learner 08"))
     }
 }

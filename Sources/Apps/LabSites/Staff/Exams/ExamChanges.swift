@@ -25,7 +25,7 @@ struct ExamChanges {
         return try warnings + released.flatMap { try checkRelease(of: $0.after) } + checkOtherClasses()
     }
 
-    /// Those whose adjustments change; nil stands for everybody.
+    /// The people whose adjustments change; nil stands for everybody.
     func adjusted(in exam: String) -> [PersonID?] {
         let people = [old, new].flatMap { $0.examAdjustments[exam, default: [:]].keys }
         return Set(people).filter { old[adjustmentsOf: $0, in: exam] != new[adjustmentsOf: $0, in: exam] }
@@ -33,13 +33,12 @@ struct ExamChanges {
 
     private func checkRelease(of exam: Exam) throws -> [String] {
         let unrun = try request.classes.unrunEditors(in: request.labClass.id, exam: exam.id, now: now)
-        guard unrun == 0 else {
-            throw SiteError(
-                .conflict,
-                "The server is still running the code left in the editors of \(counted(unrun, "attempt")). Release the exam in a moment."
+        var warnings: [String] = []
+        if unrun > 0 {
+            warnings.append(
+                "The code left in the editors of \(counted(unrun, "attempt")) has not run yet, and may still change grades."
             )
         }
-        var warnings: [String] = []
         let work = try StoredWork(of: exam.id, in: old, request.classes)
         let grades = try request.grader.grades(for: work, in: old, now: now).values.flatMap(\.values)
         if case let ungraded = grades.reduce(0, { $0 + $1.ungradedAnswers }), ungraded > 0 {

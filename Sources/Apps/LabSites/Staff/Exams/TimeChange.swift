@@ -104,7 +104,7 @@ struct TimeChange {
         }
         var rows = try people.compactMap { try row($0.name, $0.id) }
         if person == nil, let closing = try row("Closing time", nil) { rows.insert(closing, at: 0) }
-        guard !rows.isEmpty else { return "<p>No end changes.</p>" }
+        guard !rows.isEmpty else { return "<p>No end time changes.</p>" }
         let head: Markup = "<th scope=\"col\">Ends</th><th scope=\"col\">Before</th><th scope=\"col\">After</th>"
         return "<div class=\"differences\" id=\"new-ends\">\(Markup.sheet("New ends", head: head, rows: rows))</div>"
     }

@@ -19,7 +19,7 @@ struct PointsRelease {
     private var lab: String { target.lab.id }
     private var path: String { request.address.questions(of: lab) }
 
-    /// Such an exam is only released as a whole.
+    /// An exam with deferred scoring is only released as a whole.
     private var deferredExam: Exam? {
         guard let rules = target.schedule.assignments[lab], rules.checksPerStep != nil else { return nil }
         return rules.exam.flatMap { target.schedule.exams[$0] }
