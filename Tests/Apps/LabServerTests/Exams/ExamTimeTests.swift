@@ -168,7 +168,19 @@ struct ExamTimeTests {
         #expect(try [score(), score(of: absent)] == [30, nil])
     }
 
-    @Test func aReleaseWaitsForEditorsAndWarnsOfMakeUps() async throws {
+    @Test func anUnusedRetakeWithholdsTheScoreOnlyUntilItCloses() async throws {
+        try await midterm.start()
+        try await handIn()
+        try midterm.close()
+        try await site.post(midterm.gradePath(), ["do": "retake", "due": "2097-01-01T11:00", "confirmed": "1"])
+        try await site.post(midterm.room, ["do": "release", "confirmed": "1"])
+        let end = try midterm.sitting().end
+        let person = midterm.learner.person.id
+        #expect(try site.schedule.withholdsScore(in: midterm.exam.id, of: person, now: end))
+        #expect(try !site.schedule.withholdsScore(in: midterm.exam.id, of: person, now: end + 1))
+    }
+
+    @Test func aReleaseWarnsOfEditorsAndMakeUps() async throws {
         let absent = try site.add("Learner 08")
         try await site.post(midterm.gradePath(of: absent), ["do": "window", "due": "2097-01-01T11:00"])
         try await midterm.start()

@@ -245,6 +245,13 @@ struct SittingTests {
         #expect(try lab.grade() == "\(points) of 63")
     }
 
+    @Test func aDraftWithAnErrorIsKeptForAReopenedSitting() async throws {
+        try await saveDraft("db.stock.find({")
+        try await endAndRunEditors()
+        let kept = try store.read { try String.fetchAll($0, sql: "SELECT text FROM code_draft") }
+        #expect(kept == ["db.stock.find({"])
+    }
+
     private func endAndRunEditors() async throws {
         try lab.endExamTime()
         for editors in try lab.managed.classes.unrunEditors(now: WallTime.now()) {
