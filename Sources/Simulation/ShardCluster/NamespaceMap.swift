@@ -73,7 +73,7 @@ package struct NamespaceMap<Value: Sendable>: Sendable {
     }
 }
 
-// In another module these loops would not be specialised, and would copy each value.
+// In another module this loop would not be specialised, and would copy each value.
 extension NamespaceMap<CollectionEntry> {
     package func chunkCount(on shard: ShardID) -> Int {
         var count = 0
@@ -83,28 +83,10 @@ extension NamespaceMap<CollectionEntry> {
 }
 
 extension NamespaceMap<StoredCollection> {
-    /// Weighted.
-    package var totals: (documents: Int64, bytes: Int64) {
-        var totals: (documents: Int64, bytes: Int64) = (0, 0)
-        forEachValue {
-            totals.documents += Int64($0.weightedCount)
-            totals.bytes += $0.weightedBytes
-        }
-        return totals
-    }
+    package var totals: (documents: Int64, bytes: Int64) { values.totals }
+    var sizesHash: UInt64 { values.sizesHash }
 
-    var sizesHash: UInt64 {
-        var hash = TraceHash()
-        forEachValue { hash.combine($0.weightedBytes) }
-        return hash.value
-    }
-
-    /// The indexes and the free space in a member's files.
-    package func overheadBytes(on member: Int) -> Int64 {
-        var bytes: Int64 = 0
-        forEachValue { bytes += $0.totalIndexBytes + $0.freeBytes(on: member) }
-        return bytes
-    }
+    package func overheadBytes(on member: Int) -> Int64 { values.overheadBytes(on: member) }
 }
 
 extension NamespaceMap: Sequence {

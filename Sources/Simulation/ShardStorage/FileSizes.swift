@@ -21,6 +21,6 @@ package struct FileSizes: Sendable {
 
 extension StoredCollection {
     /// The weighted size of the unused part of a member's file, if files keep their sizes.
-    @inline(never)
+    @inline(__always)
     package func freeBytes(on member: Int) -> Int64 { weight.scaled(max(0, files[member] - dataBytes)) }
 }

@@ -33,9 +33,8 @@ package struct SampleWeight: Sendable, Hashable {
 }
 
 extension StoredCollection {
-    // Inlined into a loop over borrowed collections, these would copy each collection.
-    @inline(never) package var weightedCount: Int { weight.scaled(count) }
-    @inline(never) package var weightedBytes: Int64 { weight.scaled(dataBytes) }
+    package var weightedCount: Int { weight.scaled(count) }
+    package var weightedBytes: Int64 { weight.scaled(dataBytes) }
     package var weightedTotals: DocumentTotals { DocumentTotals(count: weightedCount, bytes: weightedBytes) }
 
     /// - Throws: IllegalOperation (20) for a sample.

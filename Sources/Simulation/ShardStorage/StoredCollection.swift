@@ -64,6 +64,7 @@ package struct StoredCollection: Sendable {
 
     private func bytes(ofEntries count: Int) -> Int64 { weight.scaled(24 * Int64(count)) }
 
+    @inline(__always)
     package var totalIndexBytes: Int64 { bytes(ofEntries: indexEntries &+ bulkCount &* storedIndexes.count) }
 
     package func document(_ id: RecordID) -> BSONDocument? { records[id] }
