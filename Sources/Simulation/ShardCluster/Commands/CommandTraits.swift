@@ -46,6 +46,8 @@ package struct CommandTraits: OptionSet, Sendable {
     static let createsCollection = CommandTraits(rawValue: 1 << 20)
     /// Afterwards, no collection has the name that the command was given.
     static let removesCollection = CommandTraits(rawValue: 1 << 21)
+    /// Needs the collection's DDL lock, which a resharding holds until it ends.
+    static let waitsForResharding = CommandTraits(rawValue: 1 << 22)
 
     /// Whether the command changes nothing, apart from an aggregation that ends with `$out` or `$merge`.
     package var onlyReads: Bool {

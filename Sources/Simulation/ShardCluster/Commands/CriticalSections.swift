@@ -63,9 +63,7 @@ extension Cluster {
 
     /// Whether a command needs the DDL lock that a resharding holds until it ends.
     private func awaitsResharding(_ request: CommandRequest) -> Bool {
-        guard let resharding, request.isOnRouter, ["collMod", "dropIndexes"].contains(request.definition?.name) else {
-            return false
-        }
+        guard let resharding, request.isOnRouter, request.traits.contains(.waitsForResharding) else { return false }
         return (try? request.namespace()) == resharding.namespace
     }
 

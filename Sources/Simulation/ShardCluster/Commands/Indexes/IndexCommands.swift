@@ -19,11 +19,12 @@ extension CommandTable {
         ) { try $0.listIndexes($1) },
         CommandDefinition(
             "dropIndexes", aliases: ["deleteIndexes"], requires: .onCollection(["dropIndex"]),
-            traits: [.write, .changesCollection, .waitsForFsyncUnlock, .refusesViews], help: "drop indexes"
+            traits: [.write, .changesCollection, .waitsForFsyncUnlock, .waitsForResharding, .refusesViews],
+            help: "drop indexes"
         ) { try $0.dropIndexes($1) },
         CommandDefinition(
             "collMod", requires: .onCollection(["collMod"]),
-            traits: [.write, .changesCollection, .waitsForFsyncUnlock],
+            traits: [.write, .changesCollection, .waitsForFsyncUnlock, .waitsForResharding],
             help: "change options of a collection or an index"
         ) { try $0.modifyCollection($1) },
     ]
