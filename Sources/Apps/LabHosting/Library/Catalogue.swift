@@ -54,12 +54,13 @@ package struct Catalogue: Sendable {
 
     /// The indices of the groups in the order that suits a selection of labs.
     ///
-    /// The introductory course comes last unless it has all of them, so that it does not reorder another course.
+    /// A course that borrows its labs comes last unless it has all of them, so that it does not reorder another course.
     package func groupOrder(for selection: Set<String>) -> [Int] {
-        guard let id = introductoryCourse, let index = groups.firstIndex(where: { $0.course?.id == id }),
-            !selection.isSubset(of: groups[index].labs)
-        else { return Array(groups.indices) }
-        return groups.indices.filter { $0 != index } + [index]
+        let borrowing = [introductoryCourse, LabsFolder.ownDatabaseCourse].compactMap { id in
+            groups.firstIndex { id != nil && $0.course?.id == id }
+        }
+        let last = borrowing.filter { !selection.isSubset(of: groups[$0].labs) }
+        return groups.indices.filter { !last.contains($0) } + last
     }
 
     /// The selected ids in catalogue order, without those that are not listed.

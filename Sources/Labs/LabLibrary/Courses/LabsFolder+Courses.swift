@@ -5,6 +5,8 @@ package import SystemIO
 extension LabsFolder {
     /// The bundled course for newcomers. It takes its labs from the other courses.
     package static let introductoryCourse = "sharding"
+    /// The bundled course that the home page offers beside Try shard keys. It also takes labs from other courses.
+    package static let ownDatabaseCourse: String = "own-database"
 
     /// The names of all courses, sorted.
     package func courseNames() -> [String] { names(in: Self.courses) }

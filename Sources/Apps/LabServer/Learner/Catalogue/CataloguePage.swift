@@ -1,6 +1,7 @@
 import Classroom
 import LabFormat
 import LabHosting
+import LabLibrary
 import LabMarkup
 import LabViews
 import Storage
@@ -158,7 +159,9 @@ struct CataloguePage {
             """
     }
 
-    private var ownDatabaseCourse: Course? { overview.sections.compactMap(\.course).first { $0.id == "own-database" } }
+    private var ownDatabaseCourse: Course? {
+        overview.sections.compactMap(\.course).first { $0.id == LabsFolder.ownDatabaseCourse }
+    }
 
     private var hasTriedPuzzle: Bool { overview.puzzles.contains { ($0.skill?.level ?? .notTried) != .notTried } }
 
