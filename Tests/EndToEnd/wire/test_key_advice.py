@@ -260,7 +260,7 @@ def test_a_rehearsal_compares_the_balancer_with_resharding(program, export):
         assert max(sizes) == pytest.approx(0.41 * 20, rel=0.03)
         assert not method["even"]
         assert method["jumboBytes"] / 2**30 == pytest.approx(max(sizes), rel=0.03)
-        assert isinstance(method["jumboChunks"][0]["value"]["tenant"], str)
+        assert method["jumboChunks"][0]["value"] == {"tenant": 0}
         assert method["queries"][0]["p95MeanwhileMs"] > 0
     # Each of about 100 migrations copies for 0.6 s, and takes another 1.5 s.
     assert balancer["seconds"] == pytest.approx(210, rel=0.2)

@@ -27,7 +27,7 @@ function showState(form, text, hasFailed = false) {
   state.classList.toggle('unsaved', hasFailed)
 }
 
-const failureText = (reason = '') => secondsLeft < 0 ? 'Not saved in time.' : `Not saved. ${reason} Trying again…`
+const failureText = (reason = '') => (secondsLeft < 0 ? 'Not saved in time.' : `Not saved. ${reason} Trying again…`)
 
 // morph.js leaves the value of an edited field alone.
 function markEdited(form, isEdited) {
@@ -43,7 +43,7 @@ const queued = new Map()
 
 function saveAnswers() {
   clearTimeout(timer)
-  for (const form of [...unsaved.keys()]) {
+  for (const form of unsaved.keys()) {
     const answer = answerIn(new FormData(form))
     if (!form.isConnected || !form.matches('.autosave')) unsaved.delete(form)
     else if (queued.get(form) !== answer) {
@@ -61,7 +61,11 @@ function saveSoon(ms) {
 function draftOf(field) {
   if (!drafts.has(field)) {
     const { saved } = field.dataset
-    drafts.set(field, { text: saved === undefined ? field.defaultValue : decodeURIComponent(saved), request: null, failure: null })
+    drafts.set(field, {
+      text: saved === undefined ? field.defaultValue : decodeURIComponent(saved),
+      request: null,
+      failure: null,
+    })
   }
   return drafts.get(field)
 }
@@ -72,10 +76,14 @@ async function send(field, draft) {
   const text = field.value
   try {
     const response = await fetch(`${field.dataset.codeUrl}&inputs=${content.dataset.exam}`, {
-      method: 'POST', body: text, headers: { 'X-Fetched': '1' }, keepalive: text.length < 10_000, signal: AbortSignal.timeout(8000),
+      method: 'POST',
+      body: text,
+      headers: { 'X-Fetched': '1' },
+      keepalive: text.length < 10_000,
+      signal: AbortSignal.timeout(8000),
     })
     const page = new DOMParser().parseFromString(await response.text(), 'text/html')
-    draft.failure = response.ok ? null : page.querySelector('main p')?.textContent ?? ''
+    draft.failure = response.ok ? null : (page.querySelector('main p')?.textContent ?? '')
     if (response.ok) draft.text = text
   } catch {
     draft.failure = 'The server is not responding.'
@@ -147,11 +155,15 @@ document.addEventListener('page:update', () => {
 })
 
 // The list of what is unanswered must include what was just typed.
-document.addEventListener('beforetoggle', async ({ target, newState }) => {
-  if (!target.matches('.leave-step') || newState !== 'open') return
-  await saveAll()
-  openTab(target.closest('form').action)
-}, true)
+document.addEventListener(
+  'beforetoggle',
+  async ({ target, newState }) => {
+    if (!target.matches('.leave-step') || newState !== 'open') return
+    await saveAll()
+    openTab(target.closest('form').action)
+  },
+  true,
+)
 
 document.addEventListener('click', async (event) => {
   const link = event.target.closest?.('a[href]:not([href^="#"], .reset, .edit, #sandbox *)')
@@ -182,7 +194,9 @@ addEventListener('beforeunload', (event) => {
 })
 document.addEventListener('focusout', ({ target }) => target.matches?.('[data-code-url]') && saveEditor(target))
 document.addEventListener('visibilitychange', saveAll)
-setInterval(() => { for (const field of editors()) if (!draftOf(field).request) saveEditor(field) }, editorIntervalMs)
+setInterval(() => {
+  for (const field of editors()) if (!draftOf(field).request) saveEditor(field)
+}, editorIntervalMs)
 
 // The learner can answer before this script has loaded.
 for (const input of document.querySelectorAll('.autosave input:not([type=hidden])')) {

@@ -39,7 +39,11 @@ package struct Session: Sendable {
         _modify { yield &exercisesBox.value }
     }
     /// Nil unless the scoring is deferred. A copy that plays a solution drops it.
-    var deferred: DeferredStep?
+    var deferred: DeferredStep? {
+        get { deferredBox?.value }
+        set { deferredBox = newValue.map(CopyOnWrite.init) }
+    }
+    private var deferredBox: CopyOnWrite<DeferredStep>?
     /// Whether explanations and reviews are computed. They decide no points, and can take long.
     var fillsExplanations = true
     /// Whether the learner may read the debriefs of ended steps. It affects only advice, and is not recorded.

@@ -93,6 +93,9 @@ struct DraftTests {
         #expect(try await textForStaff() == "So it is.")
         #expect(try await site.get(review).body.contains("So it is."))
         #expect(try lab.grade() == "0 of 12")
+        #expect(try await lab.get("/submission").status == 403)
+
+        try passDeadline(.exam) { $0.solutions = .open }
         #expect(try await lab.get("/submission").body.contains("So it is."))
         #expect(try journal() == ["So it is."])
         #expect(try await textForStaff() == "So it is.")
