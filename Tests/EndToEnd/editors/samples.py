@@ -8,7 +8,7 @@ LAB = "title: A lab\ndifficulty: beginner\nminutes: 5\nmodes: [lab, demo]\nsandb
 STEP = "## Read\n\n```step\nminutes: 5\npoints: 0\n```\n"
 CASES = "cases: [{ id: a, title: A, observe: load.running }, { id: b, title: B, observe: load.failed > 0 }]\n"
 DATA = """{ file: items.csv, into: shop.items, types: { sent: date }, decimal: point, dates: day-first, missing: [NA],
-          separator: comma, header: 1, typing: columns, size: 900GB }"""
+          separator: comma, header: 1, typing: columns }"""
 
 SAMPLES = [
     (
@@ -50,6 +50,7 @@ SAMPLES = [
     ("lab", LAB.replace("{ shards: 2 }", "{ settle: 15s, realisticOplog: false }")),
     ("lab", LAB.replace("{ shards: 2 }", "{ hosts: [a], fileOwners: true }")),
     ("lab", LAB.replace("{ shards: 2 }", "{ shards: 2, prometheus: true }")),
+    ("step", "{ data: [{ file: items.csv, into: shop.items, size: 900GB }] }"),
     ("lab", LAB.replace("{ shards: 2 }", "{ shards: 2, filesystemCache: false }")),
     ("lab", LAB.replace("{ shards: 2 }", "{ shards: 2, indexBuildRate: 20, copySpeed: 80 }")),
     (

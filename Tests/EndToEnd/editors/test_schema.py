@@ -22,7 +22,7 @@ BEYOND_SCHEMA = re.compile(
     "not declared above|the lower one first|has only one value"
     "|does not use the control|not a value of this control|whole steps above|values that all differ"
     "|`0` is not a valid name|applies only to a prediction|does not apply to a written answer"
-    "|No card of this step introduces|`(0|true)` is not a valid (time to wait|version)"
+    "|No card of this step introduces|`(0|true)` is not a valid (time to wait|version|size)"
     "|A form has no tries|Only a form can have a text field|The check does not use|not a setting of these controls"
     "|All labs of this course are optional"
     "|A handle needs controls|applies only to a handle|A corner needs a moment|not another slider with a time"

@@ -14,7 +14,9 @@ extension KeySet {
             YAMLKey(
                 "into", .text, "The collection, as `database.collection`, or a collection of the lab's database.",
                 required: "Add `into: database.collection`"),
-            YAMLKey("size", .text, "The size of the collection that the file is a sample of, such as 900GB."),
+            YAMLKey(
+                "size", .pattern("^[0-9.]+ *[A-Za-z]+$"),
+                "The size of the collection that the file is a sample of, such as 900GB."),
             YAMLKey(
                 "types", .dictionary(.cases(of: DataOptions.FieldType.self)),
                 "The types of columns or fields; others are detected."),
