@@ -223,6 +223,8 @@ class Real(RealCluster):
         uri = self.set_uri("desk")
         if self.step > 1:
             self.router.admin.command("addShard", self.translate("rs0/db-1"))
+            # The first step leaves the shell logged in at a router.
+            self.shell_uri = self.translate("mongodb://admin:${adminPassword}@router-1/admin?directConnection=true")
         if self.step > 2:
             self.router.admin.command("createUser", "desk", pwd=self.fill("${deskPassword}"), roles=roles)
             uri = self.translate(ROOT_URI.replace("admin:${admin", "desk:${desk"))
