@@ -110,7 +110,9 @@ private struct WordWriter {
         add(results.tasks.count)
         for task in results.tasks {
             words.append(task.id)
-            add(task.step, task.firstVerdict.map { $0 ? 1 : 0 }, task.lastVerdict.map { $0 ? 1 : 0 })
+            let first = task.firstVerdict.map { $0 ? 1 : 0 }
+            let last = task.lastVerdict.map { $0 ? 1 : 0 }
+            add(task.step, first, last)
             add(task.mistake)
             add(text: task.answer ?? "")
         }

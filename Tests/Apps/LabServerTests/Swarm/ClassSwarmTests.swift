@@ -116,7 +116,7 @@ struct ClassSwarmTests {
 
     /// Most faults strike while the second learner is excused in the first lab only.
     private static func plantFault(violating invariant: Invariant, in term: Term) throws {
-        let id: String = Term.labIDs[0]
+        let id = Term.labIDs[0]
         if invariant == .openLabsOpen { try term.labs.load(id) }
         guard let first = term.people[0], let second = term.people[1],
             try term.schedule.overrides[second.id]?.keys.elementsEqual([id]) == true

@@ -113,7 +113,7 @@ extension Term {
         try LabRegrade(to: edition, in: labClass, grader: grader, now: now).start()
         try RegradeReplayer(classes: classes, grader: replayer, library: labs.library).run(id, in: classID)
         let regrade = try LabRegrade(to: edition, in: labClass, grader: grader, now: now)
-        let isStale: Bool = regrade.staying.contains { $0.reason.contains("changed again") }
+        let isStale = regrade.staying.contains { $0.reason.contains("changed again") }
         try #require(!isStale, "The replays did not find the loaded edition.")
         try regrade.confirm(texts: texts, by: instructor.id)
         try labs.markOffered(logic: edition.logic, of: id)

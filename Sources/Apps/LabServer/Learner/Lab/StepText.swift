@@ -39,7 +39,7 @@ struct StepText {
         let minutes: Markup = step.minutes > 0 ? " · about \(step.minutes) min" : ""
         let place = plan.lab.isPuzzle ? "Puzzle" : "Step \(number) of \(plan.steps.count)"
         let position: Markup = page.address.isSandbox ? "Starting point" : "\(place)\(minutes)"
-        let showsCards: Bool = help != nil && !page.isReadOnly && !page.live.session.isDeferred
+        let showsCards = help != nil && !page.isReadOnly && !page.live.session.isDeferred
         let hasEnded = page.live.session.hasEnded(step: number) && !page.isRepeatingStep
         let hidden = page.hiddenParts?.names.joined(separator: " ") ?? ""
         let marks: Markup = " data-cards=\"\(String(page.address.path().dropFirst()))\"\(if: hasEnded, " data-ended")"

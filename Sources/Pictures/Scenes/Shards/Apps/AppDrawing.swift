@@ -25,8 +25,8 @@ struct AppDrawing {
         let label = "\(app.name), \(app.destination), \(app.failed) failed, \(app.lost) lost"
         canvas.named(["app", "clients"]) {
             canvas.part("app-" + app.name, name: app.name, label: label, commands: commands) {
-                canvas.rect(
-                    box, app.isRunning ? .outline : .dashed, isFailing ? .failure : .rule, radius: 9, key: "box")
+                let ink: Ink = isFailing ? .failure : .rule
+                canvas.rect(box, app.isRunning ? .outline : .dashed, ink, radius: 9, key: "box")
                 drawTexts()
                 if isFailing { canvas.failureMark(at: Point(box.maxX - 3, box.y + 4), radius: 7) }
             }

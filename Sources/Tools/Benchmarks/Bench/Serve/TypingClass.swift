@@ -110,7 +110,7 @@ enum TypingClass: CaseIterable {
             let due: ContinuousClock.Instant = start + .seconds(Double(save) * secondsBetweenSaves)
             Thread.sleep(forTimeInterval: max((due - ContinuousClock.now) / .seconds(1), 0))
             let length: Int = number * 37 % (WrittenQuestion.maxWords - 2 * Self.saves) + 2 * (save + 1)
-            let text: String = (0..<length).map { Self.words[$0 % Self.words.count] }.joined(separator: " ")
+            let text = (0..<length).map { Self.words[$0 % Self.words.count] }.joined(separator: " ")
             try client.save(text, at: "\(url)&inputs=0&base=\(base)&writer=\(number)&sequence=\(save + 1)")
             base = AttemptStatus.Written.digest(of: text)
             if save == number % Self.saves { _ = try client.page("\(Self.path)/time") }
