@@ -6,8 +6,10 @@ import sqlite3
 from contextlib import closing
 from typing import NamedTuple
 
+from bson import json_util
 from support.browser import LEARNER, Browser, Person
 from support.first_lab import PATH, Player
+from support.orders import orders
 from support.paths import ROOT
 from support.program import Program
 from support.server import Server
@@ -244,6 +246,30 @@ def preview(program: Program, browser: Browser, album: Album) -> None:
         album.save_page("preview", author, "#frame")
 
 
+def rehearsal(program: Program, browser: Browser, album: Album) -> None:
+    """The export and the query of the guide to shard keys, with a key that leaves a jumbo chunk."""
+    export = program.folder / "orders.json"
+    export.write_text(json_util.dumps(orders()))
+    with serve(program) as site:
+        person = browser.person(site.address, LEARNER, **WINDOW)
+        page = person.page
+        person.open("/keys")
+        page.get_by_label("Your own export").set_input_files(export)
+        page.get_by_text("Delete the file").wait_for()
+        page.get_by_label("Add a query").fill('{ tenant: "$$doc.tenant", number: "$$doc.number" }')
+        page.get_by_role("button", name="Compare").click()
+        page.get_by_role("link", name="{ tenant: 1 }", exact=True).click()
+        page.get_by_role("heading", name="{ tenant: 1 }").wait_for()
+        page.get_by_label("Size", exact=True).fill("500 GB")
+        page.get_by_role("button", name="Rehearse").click()
+        slider = page.get_by_label("Moment of the rehearsal")
+        slider.wait_for()
+        balancer_frames = page.locator("#rehearsal figcaption b", has_text="Balancer").count()
+        slider.fill(str(balancer_frames - 1))
+        slider.blur()
+        album.save_page("rehearsal", person, ".keys-results .wide")
+
+
 # The pictures that each function takes.
 TAKES = {
     first_lab: ["first-lab-1", "first-lab-2", "first-lab-3", "first-lab-4", "lab"],
@@ -252,6 +278,7 @@ TAKES = {
     lesson: ["assignments", "homework", "extensions", "guide", "demo"],
     exam: ["pack", "exam", "written-answer", "regrade", "grade", "verify", "download-grades"],
     preview: ["preview"],
+    rehearsal: ["rehearsal"],
     scenes: [f"scene-{name}" for name in SCENES],
 }
 
