@@ -16,6 +16,8 @@ package struct TrafficWorld: Sendable, Subsystem {
     package var outbox = Outbox<Int>()
     /// The names of the scalers that set requests or limits, by service.
     package var resourceScalers: [String: String] = [:]
+    /// Whether `requests` is also called `issued`, as in editions up to 0.14.0.
+    package var hasOldNames: Bool = false
     package internal(set) var now: Micros = 0
     package internal(set) var trace = TraceHash()
 

@@ -12,7 +12,7 @@ import Testing
     private func cutOffPrimary(writeConcern: String, in bench: inout Bench) -> String {
         _ = bench.run(
             """
-            regions.probe({ name: 'app', from: 'eu-west-2', collection: 'shop.orders', inserts: 5, for: '1m',
+            regions.probe({ name: 'app', from: 'eu-west-2', collection: 'shop.orders', inserts: 5, duration: '1m',
               writeConcern: { w: \(writeConcern) } })
             wait('10s')
             faults.partition(['shard-01-a'], ['shard-01-b', 'shard-01-c'], '30s')
@@ -26,7 +26,7 @@ import Testing
         let lost = try #require(Int(bench.run("regions.figures('app').lostWrites")))
         #expect(lost > 20)
         #expect(summary.contains("shard-01-a rolled back \(lost) acknowledged writes"))
-        #expect(bench.run("regions.figures('app').successes - db.orders.countDocuments()") == "\(lost)")
+        #expect(bench.run("regions.figures('app').answered - db.orders.countDocuments()") == "\(lost)")
         #expect(!bench.run("wait('10s')").contains("rolled back"))
     }
 
@@ -38,10 +38,10 @@ import Testing
 
     @Test func eachInsertOfAProbeIsOneDocument() {
         var bench = oneSet()
-        let options = "name: 'app', from: 'eu-west-2', collection: 'shop.orders', inserts: 5, for: '20s'"
+        let options = "name: 'app', from: 'eu-west-2', collection: 'shop.orders', inserts: 5, duration: '20s'"
         #expect(bench.run("regions.probe({ \(options), reads: 1 })").contains("inserts cannot be combined with reads"))
         _ = bench.run("regions.probe({ \(options) }); wait('30s')")
-        #expect(bench.run("[db.orders.countDocuments(), regions.figures('app').successes]") == "[ 100, 100 ]")
+        #expect(bench.run("[db.orders.countDocuments(), regions.figures('app').answered]") == "[ 100, 100 ]")
     }
 
     @Test func waitReportsTheLostWritesOfADatabase() throws {

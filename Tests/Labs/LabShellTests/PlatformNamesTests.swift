@@ -13,30 +13,47 @@ import Testing
         ),
         (
             #"pools.create("p", { replicaSet: "shard-01" }); pools.run({ name: "x", reads: "p", clients: 1, thinkTime: "200ms", duration: "2s" })"#,
-            #"pools.figures("x")"#, "f.latency.p95Ms == f.p95Ms"
+            #"pools.figures("x")"#, "f.latency?.p95Ms == f.p95Ms"
         ),
         (
             probe + #"duration: "2s" })"#, #"regions.figures("x")"#,
-            "f.attempts == 10 && f.reads.successes == f.answered"
-        ),
-        (probe + #"for: "2s" })"#, #"regions.figures("x")"#, "f.attempts == 10 && f.failures == f.failed"),
-        (
-            #"traffic.service("web", { time: "5ms" }); stress.start({ to: "web", rate: 5, duration: "2s" })"#,
-            "stress.report().whole", "f.success == 1"
+            "f.attempts == 10 && f.reads.successes == f.answered && f.failures == f.failed"
         ),
     ])
-    func loadGeneratorsShareTheirNames(start: String, figures: String, oldNames: String) {
-        var bench = Bench()
-        _ = bench.run(start + #"; wait("5s"); const f = "# + figures)
-        for condition in ["f.requests > 0", "f.answered == f.requests", "f.failed == 0", "f.p95Ms > 0"] {
-            #expect(bench.run(condition) == "true", "\(condition)")
+    func onlyOldEditionsHaveOldFields(start: String, figures: String, oldNames: String) {
+        for rules in [SimulationRules(), SimulationRules(origin: 23), SimulationRules(behaviour: 23)] {
+            var bench = Bench()
+            bench.sandbox.rules = rules
+            _ = bench.run(start + #"; wait("5s"); const f = "# + figures)
+            for condition in ["f.requests > 0", "f.answered == f.requests", "f.failed == 0", "f.p95Ms > 0"] {
+                #expect(bench.run(condition) == "true", "\(condition)")
+            }
+            #expect(bench.run(oldNames) == "\(rules != SimulationRules())")
         }
-        #expect(bench.run(oldNames) == "true")
     }
 
-    @Test func aProbeTakesOnlyOneLength() {
+    @Test func aStressReportHasTheSameNames() {
         var bench = Bench()
-        #expect(bench.run(Self.probe + #"duration: "2s", for: "3s" })"#).contains("for is the old name of duration"))
+        _ = bench.run(
+            #"traffic.service("web", { time: "5ms" }); stress.start({ to: "web", rate: 5, duration: "2s" }); wait("5s")"#
+        )
+        #expect(bench.run("const f = stress.report().whole; f.requests > 0 && f.answered == f.requests") == "true")
+        #expect(bench.run("f.failed == 0 && f.p95Ms > 0 && f.success == 1") == "true")
+    }
+
+    @Test(arguments: [
+        (probe + #"for: "2s" })"#, #"has no option "for""#), ("risks({ all: true })", "takes no arguments"),
+        (
+            #"traffic.service("web", { time: "5ms" }); traffic.start("x", { to: "web", rate: 5 }); traffic.series("x", "issued")"#,
+            "there is no figure"
+        ),
+    ])
+    func onlyOldEditionsTakeOldArguments(call: String, message: String) {
+        var current = Bench()
+        #expect(current.run(call).contains(message))
+        var old = Bench()
+        old.sandbox.rules = SimulationRules(origin: 23)
+        #expect(old.run(call + "; 1 + 1") == "2")
     }
 
     @Test(arguments: [

@@ -115,7 +115,7 @@ struct ResultsPage {
     private mutating func addPaths(of value: BSONValue, prefix: String, to method: String) {
         guard !declaredPaths[method, default: []].contains(prefix + "*") else { return }
         for element in value.array ?? [] { addPaths(of: element, prefix: prefix, to: method) }
-        for (name, field) in value.document ?? [:] where !ResultText.oldNames(in: value).contains(name) {
+        for (name, field) in value.document ?? [:] {
             add(prefix + name, to: method)
             addPaths(of: field, prefix: prefix + name + ".", to: method)
         }
@@ -133,13 +133,6 @@ private enum ResultText {
     private static let width = 110
     private static let maxStringLength = 70
 
-    /// The fields that only repeat others for the sake of released labs.
-    static func oldNames(in value: BSONValue) -> Set<String> {
-        guard let document = value.document, document["requests"] != nil else { return [] }
-        if document["successes"] != nil { return ["attempts", "successes", "failures"] }
-        return document["latency"]?.document == nil ? ["issued"] : ["latency"]
-    }
-
     static func shape(of value: BSONValue) -> String {
         if let elements = value.array { return "[\(elements.first.map(shape) ?? "")]" }
         return value.document.map { "{" + $0.map { $0.key + shape(of: $0.value) }.joined(separator: ",") + "}" } ?? ""
@@ -148,8 +141,7 @@ private enum ResultText {
     static func text(of value: BSONValue, indent: String = "") -> String {
         let inner = indent + "  "
         if let document = value.document {
-            let shown = document.filter { !oldNames(in: value).contains($0.key) }
-            let fields = shown.map { "\(key($0.key)): \(text(of: $0.value, indent: inner))" }
+            let fields = document.map { "\(key($0.key)): \(text(of: $0.value, indent: inner))" }
             return enclosed(fields, in: ("{", "}"), indent: indent)
         }
         guard let elements = value.array.map(Array.init) else { return scalar(value) }

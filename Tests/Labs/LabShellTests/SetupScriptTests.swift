@@ -84,6 +84,6 @@ import Testing
         _ = bench.run(
             "pools.create('p'); pools.run({ name: 'r', pool: 'p', clients: 5, thinkTime: '1s', slow: { share: 1, takes: '5s' } })"
         )
-        #expect(bench.run("wait('1m'); pools.figures('r').latency.p50Ms >= 5000") == "true")
+        #expect(bench.run("wait('1m'); pools.figures('r').p50Ms >= 5000") == "true")
     }
 }

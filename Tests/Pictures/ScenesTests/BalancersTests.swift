@@ -235,7 +235,7 @@ import Wording
         #expect(!texts(playground.scene(BalancersScene.self)).contains { $0.hasSuffix("attempts/s") })
         try playground.run(#"traffic.slow("web-1", 100); traffic.slow("web-2", 100); wait("30s")"#)
         let scene = playground.scene(BalancersScene.self)
-        let sent = try playground.run(#"(f => f.issued + f.retries)(traffic.figures("app", { last: "10s" }))"#).double
+        let sent = try playground.run(#"(f => f.requests + f.retries)(traffic.figures("app", { last: "10s" }))"#).double
         let attempts: Double = try #require(sent) / 10
         #expect(attempts > 60)
         for layout in SceneLayout.allCases {

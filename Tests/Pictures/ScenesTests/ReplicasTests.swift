@@ -17,7 +17,7 @@ import Testing
         var playground = Playground(seed: seed)
         try playground.run(
             """
-            regions.probe({ name: 'app', from: 'eu-west-2', collection: 'shop.orders', inserts: 5, for: '2m',
+            regions.probe({ name: 'app', from: 'eu-west-2', collection: 'shop.orders', inserts: 5, duration: '2m',
               writeConcern: { w: \(w) } })
             wait('10s')
             """)
@@ -74,7 +74,7 @@ import Testing
         try playground.run(
             """
             db.prices.insertOne({ _id: 'tea', price: 4 })
-            regions.probe({ name: 'till', from: 'eu-west-2', collection: 'shop.prices', reads: 4, for: '1m',
+            regions.probe({ name: 'till', from: 'eu-west-2', collection: 'shop.prices', reads: 4, duration: '1m',
               readConcern: { level: '\(level)' } })
             wait('2s'); \(Self.cut)
             db.prices.updateOne({ _id: 'tea' }, { $set: { price: 1 } }, { writeConcern: { w: 1 } }); wait('2s')
@@ -215,7 +215,7 @@ import Testing
         try playground.run(
             """
             for (const [name, kind] of [['old', 'reads'], ['reader', 'reads'], ['writer', 'writes']]) {
-              regions.probe({ name, from: 'eu-west-2', collection: 'shop.prices', [kind]: 2, keys: 1, for: '2s' })
+              regions.probe({ name, from: 'eu-west-2', collection: 'shop.prices', [kind]: 2, keys: 1, duration: '2s' })
               wait('3s')
             }
             """)
@@ -281,8 +281,8 @@ import Testing
             #expect(view.group.members.map { $0.role == .primary } == states.map { $0 == "PRIMARY" })
             #expect(view.group.members.map { $0.state == .down } == states.map { $0 == "(not reachable/healthy)" })
             let figures = try shell.run("regions.figures('app')").document
-            #expect(Int64(view.failed) == figures?["failures"]?.int64)
-            #expect(Int64(view.clients[0].answered) == figures?["successes"]?.int64)
+            #expect(Int64(view.failed) == figures?["failed"]?.int64)
+            #expect(Int64(view.clients[0].answered) == figures?["answered"]?.int64)
             let elected = try shell.run("cluster.events().filter(e => e.event == 'election won').at(-1)?.term ?? 1")
             if let primary = view.primary { #expect(Int64(primary.term) == elected.int64) }
         }

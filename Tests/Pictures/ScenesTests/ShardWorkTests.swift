@@ -124,7 +124,7 @@ struct ShardWorkTests {
             """
             sh.enableSharding("billing", "shard-02")
             db.getSiblingDB("billing").invoices.insertOne({ _id: 1 })
-            regions.probe({ name: "app", from: "eu-west-1", collection: "billing.invoices", writes: 50, for: "1m" })
+            regions.probe({ name: "app", from: "eu-west-1", collection: "billing.invoices", writes: 50, duration: "1m" })
             wait("2s")
             """)
         #expect(texts(playground.scene(ShardsScene.self, parts: ["probe"])).contains { $0.hasSuffix(" writes/s") })

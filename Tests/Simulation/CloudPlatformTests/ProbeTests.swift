@@ -26,11 +26,11 @@ import Testing
 
     @Test func countsEachOperationOnce() throws {
         var world = try world("counter")
-        try probe(&world, ["name": "p", "from": "us-east1", "reads": 10, "writes": 5, "for": "1m", "keys": 1])
+        try probe(&world, ["name": "p", "from": "us-east1", "reads": 10, "writes": 5, "duration": "1m", "keys": 1])
         world.wait(.minutes(2))
         let figures = try figures(&world, "p")
         #expect(figures["running"] == false)
-        #expect(figures["attempts"] == 900)
+        #expect(figures["requests"] == 900)
         #expect(figures["availability"] == 1.0)
         #expect(figures["staleReads"] == 0)
         #expect(figures["reads"]?.document?["p50Ms"] == 0.5)
@@ -43,9 +43,9 @@ import Testing
     /// A leader that has not received an acknowledged write returns stale data; the one that accepted it does not.
     @Test func readsElsewhereAreStaleForHalfARoundTrip() throws {
         var world = try world("lastWriterWins")
-        try probe(&world, ["name": "w", "from": "us-east1", "writes": 5, "for": "1m", "keys": 1])
-        try probe(&world, ["name": "near", "from": "us-east1", "reads": 50, "for": "1m", "keys": 1])
-        try probe(&world, ["name": "far", "from": "us-west1", "reads": 50, "for": "1m", "keys": 1])
+        try probe(&world, ["name": "w", "from": "us-east1", "writes": 5, "duration": "1m", "keys": 1])
+        try probe(&world, ["name": "near", "from": "us-east1", "reads": 50, "duration": "1m", "keys": 1])
+        try probe(&world, ["name": "far", "from": "us-west1", "reads": 50, "duration": "1m", "keys": 1])
         world.wait(.minutes(2))
         #expect(try figures(&world, "near")["staleReads"] == 0)
         let far = try figures(&world, "far")
@@ -70,8 +70,8 @@ import Testing
     func partition(policy: String, loses: Bool) throws {
         var world = try world(policy)
         try world.call("regions.partition", "us-east1", "us-west1")
-        try probe(&world, ["name": "e", "from": "us-east1", "reads": 5, "writes": 5, "for": "1m", "keys": 2])
-        try probe(&world, ["name": "w", "from": "us-west1", "reads": 5, "writes": 5, "for": "1m", "keys": 2])
+        try probe(&world, ["name": "e", "from": "us-east1", "reads": 5, "writes": 5, "duration": "1m", "keys": 2])
+        try probe(&world, ["name": "w", "from": "us-west1", "reads": 5, "writes": 5, "duration": "1m", "keys": 2])
         world.wait(.minutes(1))
         let cut = try figures(&world, "w")
         #expect(cut["availability"] == 1.0)
@@ -91,25 +91,25 @@ import Testing
     /// A learner can run the same line again after a mistake.
     @Test func aNameIsFreeAgainWhenItsProbeHasEnded() throws {
         var world = try world("counter")
-        try probe(&world, ["name": "p", "from": "us-east1", "writes": 1, "for": "20s"])
-        let again: BSONDocument = ["name": "p", "from": "us-east1", "store": "s", "reads": 2, "for": "20s"]
+        try probe(&world, ["name": "p", "from": "us-east1", "writes": 1, "duration": "20s"])
+        let again: BSONDocument = ["name": "p", "from": "us-east1", "store": "s", "reads": 2, "duration": "20s"]
         world.refuses("regions.probe", [.document(again)], 20, "The probe p is still running.")
         world.wait(.seconds(20 as Int64))
         try probe(&world, again)
         world.wait(.seconds(30 as Int64))
-        #expect(try figures(&world, "p")["reads"]?.document?["attempts"] == 40)
+        #expect(try figures(&world, "p")["reads"]?.document?["requests"] == 40)
         #expect(try world.call("regions.probes").array?.count == 1)
     }
 
     @Test func aClientWithoutALeaderInReachFails() throws {
         var world = try world("counter")
-        try probe(&world, ["name": "p", "from": "europe-west1", "writes": 1, "for": "20s", "timeout": "2s"])
+        try probe(&world, ["name": "p", "from": "europe-west1", "writes": 1, "duration": "20s", "timeout": "2s"])
         world.wait(.seconds(10))
         try world.call("regions.partition", "europe-west1")
         world.wait(.minutes(1))
         let figures = try figures(&world, "p")
-        #expect(figures["attempts"] == 20)
-        #expect(try #require(figures["failures"]?.int64) >= 9)
+        #expect(figures["requests"] == 20)
+        #expect(try #require(figures["failed"]?.int64) >= 9)
         let error = try #require(figures["errors"]?.array?.first?.document)
         #expect(error["code"] == 89)
         #expect(error["codeName"] == "NetworkTimeout")
@@ -121,12 +121,12 @@ import Testing
         try probe(
             &world,
             [
-                "name": "p", "from": "eu-west-2", "collection": "shop.cart", "reads": 5, "writes": 5, "for": "30s",
+                "name": "p", "from": "eu-west-2", "collection": "shop.cart", "reads": 5, "writes": 5, "duration": "30s",
                 "writeConcern": ["w": "majority"], "readConcern": ["level": "majority"], "readPreference": "primary",
             ])
         world.wait(.minutes(1))
         let figures = try figures(&world, "p")
-        #expect(figures["attempts"] == 300)
+        #expect(figures["requests"] == 300)
         #expect(figures["errors"] == [])
         #expect(figures["availability"] == 1.0)
         #expect(figures["staleReads"] == 0)
@@ -137,7 +137,8 @@ import Testing
     /// The probe detects documents that are missing from the collection.
     @Test func countsMissingDocumentsAsLostWrites() throws {
         var world = World()
-        try probe(&world, ["name": "p", "from": "eu-west-2", "collection": "shop.cart", "writes": 5, "for": "10s"])
+        try probe(
+            &world, ["name": "p", "from": "eu-west-2", "collection": "shop.cart", "writes": 5, "duration": "10s"])
         world.wait(.seconds(20))
         world.run(["delete": "cart", "deletes": [["q": BSONValue.document([:]), "limit": 0]]], "shop")
         #expect(try figures(&world, "p")["lostWrites"] == 50)
@@ -149,7 +150,7 @@ import Testing
         world.run(["insert": "cart", "documents": [["_id": "probe-1", "n": 0, "all": .array([])]]], "shop")
         try probe(
             &world,
-            ["name": "p", "from": "eu-west-2", "collection": "shop.cart", "writes": 50, "for": "10s", "keys": 1])
+            ["name": "p", "from": "eu-west-2", "collection": "shop.cart", "writes": 50, "duration": "10s", "keys": 1])
         world.wait(.seconds(20))
         #expect(try figures(&world, "p")["lostWrites"] == 0)
         let stored = world.run(["find": "cart"], "shop")["cursor"]?.document?["firstBatch"]?.array?.first?.document
@@ -162,12 +163,12 @@ import Testing
         try probe(
             &world,
             [
-                "name": "p", "from": "eu-west-2", "collection": "shop.cart", "writes": 5, "for": "10s",
+                "name": "p", "from": "eu-west-2", "collection": "shop.cart", "writes": 5, "duration": "10s",
                 "writeConcern": ["w": "nonsense"],
             ])
         world.wait(.seconds(20))
         let figures = try figures(&world, "p")
-        #expect(figures["failures"] == 50)
+        #expect(figures["failed"] == 50)
         #expect(figures["lostWrites"] == 0)
         #expect(figures["errors"]?.array?.count == 1)
     }
@@ -183,7 +184,7 @@ import Testing
                 &world,
                 [
                     "name": .string(name), "from": "eu-west-2", "collection": .string("shop.\(name)"), "inserts": 50,
-                    "for": "100s", "timeout": "30s", "retry": .bool(retry),
+                    "duration": "100s", "timeout": "30s", "retry": .bool(retry),
                 ])
         }
         for _ in 0..<4 {
@@ -196,7 +197,7 @@ import Testing
         world.wait(.minutes(2))
         let patient = try figures(&world, "patient")
         #expect(patient["errors"] == [])
-        #expect(patient["attempts"] == 5_000)
+        #expect(patient["requests"] == 5_000)
         #expect(patient["lostWrites"] == 0)
         #expect(world.run(["count": "patient"], "shop")["n"]?.int64 == 5_000)
         let codes = try figures(&world, "hasty")["errors"]?.array?.compactMap { $0.document?["code"] }
@@ -208,7 +209,8 @@ import Testing
         #expect(world.error("regions.probe", ["name": "p", "from": "us-east1", "store": "s"])?.code == 2)
         #expect(world.error("regions.probe", ["name": "p", "from": "us-east1", "reads": 1])?.code == 2)
         #expect(
-            world.error("regions.probe", ["name": "p", "from": "us-east1", "store": "s", "reads": 1000, "for": "1h"])?
+            world.error(
+                "regions.probe", ["name": "p", "from": "us-east1", "store": "s", "reads": 1000, "duration": "1h"])?
                 .code == 2)
         #expect(
             world.error(

@@ -19,7 +19,8 @@ struct InputRules: Sendable {
 
     /// The rules of the sandbox in which a lab runs.
     func simulation(for lab: Lab) -> SimulationRules {
-        SimulationRules(behaviour: behaviour, checksSelfManagedTiers: lab.checksSelfManagedTiers)
+        SimulationRules(
+            behaviour: behaviour, origin: lab.origin.rawValue, checksSelfManagedTiers: lab.checksSelfManagedTiers)
     }
 }
 

@@ -80,6 +80,7 @@ final class Method: Sendable {
         if isProperty { return name }
         var text = ""
         for parameter in parameters {
+            if let options = parameter.options, !options.isEmpty, options.allSatisfy(\.isHidden) { continue }
             let spelled = (parameter.isRest ? "..." : "") + parameter.name
             let separator = text.isEmpty ? "" : ", "
             text += parameter.isOptional ? "[\(separator)\(spelled)]" : separator + spelled

@@ -42,7 +42,10 @@ extension Platform {
                     + (names.isEmpty ? "pools.run({...}) starts one." : "Available: \(names)."))
         }
         let window = try Window(arguments.value(1), now: now)
-        return RunStatistics(run, window: window, now: now).document(open: run.open, isRunning: now < run.ends)
+        let statistics = RunStatistics(run, window: window, now: now)
+        var document = statistics.document(open: run.open, isRunning: now < run.ends)
+        if rules.hasOldNames { document.append("latency", .document(statistics.latencies { _ in true })) }
+        return document
     }
 
     /// The last events of a pool's connections.

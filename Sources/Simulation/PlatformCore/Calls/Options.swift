@@ -26,6 +26,12 @@ package struct Options {
         try refuseUnknown(declared.map(\.name))
     }
 
+    /// Treats the options that only stored editions have as unknown.
+    package func refuseHidden() throws(CommandError) {
+        guard let declared else { return }
+        try refuseUnknown(declared.filter { !$0.isHidden }.map(\.name))
+    }
+
     /// The type and range of an option. Reading an undeclared option is a bug, because no caller could pass it; the
     /// assertion makes any test of the method catch that.
     private func kind(_ key: String) -> MethodOption.Kind? {

@@ -16,8 +16,7 @@ extension TrafficWorld {
         document.append("retries", .number(sum.retries))
         if let breaker = clients[place].breaker { document.append("breaker", .string(breaker.state.rawValue)) }
         appendFigures(ofCall: place, sum, to: &document)
-        // The old name of `requests`, which archived labs such as on-call/checkout of 0.13.0 read.
-        document.append("issued", .number(sum.issued))
+        if hasOldNames { document.append("issued", .number(sum.issued)) }
         return document
     }
 
@@ -63,7 +62,7 @@ extension TrafficWorld {
         let place = try place(ofClient: try arguments.string(0, "the clients' name"))
         let name = try arguments.string(1, "a figure's name")
         let names = ["requests", "answered", "failed", "retries", "p50Ms", "p95Ms", "p99Ms"]
-        guard names.contains(name) || name == "issued" else {
+        guard names.contains(name) || hasOldNames && name == "issued" else {
             throw .badValue(
                 "traffic.series: there is no figure \"\(name)\". Expected one of: \(names.joined(separator: ", ")).")
         }

@@ -19,7 +19,7 @@ import Testing
         try world.call("traffic.start", "users", ["to": "shop", "rate": 50])
         world.wait(.seconds(400 as Int64))
         let figures = try #require(try world.call("traffic.figures", "users").document)
-        for (metric, key) in [("requests", "issued"), ("answered", "answered"), ("failures", "failed")] {
+        for (metric, key) in [("requests", "requests"), ("answered", "answered"), ("failures", "failed")] {
             #expect(try number(&world, "traffic_\(metric){clients=\"users\"}") == figures[key]?.double, "\(metric)")
         }
         for (metric, expected) in [("mean", 20.0), ("p50", 13.863), ("p90", 46.052), ("p99", 92.103)] {
@@ -31,7 +31,7 @@ import Testing
         let utilisation = try #require(try world.call("metrics.mean", "service_utilisation").double)
         #expect(abs(utilisation - 0.5) < 0.03)
         // Little's law: requests in the service = arrival rate * response time.
-        #expect(try number(&world, "service_arrivals{service=\"shop\"}") == figures["issued"]?.double)
+        #expect(try number(&world, "service_arrivals{service=\"shop\"}") == figures["requests"]?.double)
         let families = try ExpositionParser.parse(world.platform.prometheusText())
         let latency = try #require(families.first { $0.name == "shardlab_traffic_latency_seconds" })
         #expect(latency.type == "histogram")
@@ -107,7 +107,7 @@ import Testing
         try world.call("traffic.service", "shop", ["servers": 1, "time": "10ms"])
         try world.call("traffic.start", "users", ["to": "shop", "rate": 20, "duration": "25s"])
         world.wait(.seconds(30 as Int64))
-        let issued = try #require(try world.call("traffic.figures", "users").document)["issued"]?.double
+        let issued = try #require(try world.call("traffic.figures", "users").document)["requests"]?.double
         #expect(try number(&world, "traffic_requests{clients=\"users\"}") == issued)
         #expect(world.platform.prometheusText().contains("shardlab_traffic_requests_total{clients=\"users\"}"))
         world.wait(.seconds(10 as Int64))

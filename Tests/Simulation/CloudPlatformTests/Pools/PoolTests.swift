@@ -358,8 +358,8 @@ import Testing
         world.wait(.seconds(10))
         world.run(["dropDatabase": 1], "app")
         world.wait(.seconds(40))
-        let latency = try world.call("pools.figures", "x", ["last": "20s"]).document?["latency"]
-        let median = try #require(latency?.document?["p50Ms"]?.double)
+        let recent = try world.call("pools.figures", "x", ["last": "20s"]).document
+        let median = try #require(recent?["p50Ms"]?.double)
         #expect(abs(median - 2_000) < 100)
         #expect(!world.cluster.databaseNames.contains("app"))
     }

@@ -70,7 +70,7 @@ import Testing
         try run(["size": 1, "coalesce": .bool(coalesces)], keys: ["count": 1], seconds: 2)
         try world.call("traffic.flush", "web/db")
         world.waitAndCheck(seconds: 2)
-        let issued = try world.figure("issued", of: "web/db", ["last": "2s"])
+        let issued = try world.figure("requests", of: "web/db", ["last": "2s"])
         #expect(coalesces ? issued == 1 : issued >= 20)
         #expect(abs(try world.figure("hitRate", of: "web/db", ["last": "2s"]) - 0.95) < 0.01)
         #expect(try world.figure("success", of: "users") == 1)
@@ -93,7 +93,7 @@ import Testing
 
     @Test mutating func requestsWithoutKeysAlwaysMiss() throws {
         try run(["size": 10, "coalesce": true], keys: .null, seconds: 2)
-        #expect(try world.figure("misses", of: "web/db") == world.figure("issued", of: "web/db"))
+        #expect(try world.figure("misses", of: "web/db") == world.figure("requests", of: "web/db"))
         #expect(try world.figure("hitRate", of: "web/db") == 0)
     }
 }

@@ -59,8 +59,8 @@ import Testing
         world.wait(.seconds(10 as Int64))
         try world.call("traffic.stop", "users")
         world.wait(.seconds(30 as Int64))
-        let requests = try figure("issued", of: "users", in: &world)
-        let attempts = try ["issued", "retries"].map { try figure($0, of: "b/c", in: &world) }.reduce(0, +)
+        let requests = try figure("requests", of: "users", in: &world)
+        let attempts = try ["requests", "retries"].map { try figure($0, of: "b/c", in: &world) }.reduce(0, +)
         #expect(requests > 50)
         #expect(attempts == 27 * requests)
     }

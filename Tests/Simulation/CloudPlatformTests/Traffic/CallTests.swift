@@ -28,7 +28,7 @@ import Testing
         try world.call("traffic.call", "web/b", ["mode": .string(mode)])
         try sendRequests()
         #expect(try world.figure("meanMs", of: "users") == milliseconds)
-        #expect(try world.figure("answered", of: "web/b") == world.figure("issued", of: "users"))
+        #expect(try world.figure("answered", of: "web/b") == world.figure("requests", of: "users"))
         #expect(try world.call("traffic.clients").array?.count == 1)
         #expect(Double(world.platform.requestCounts.answered) == (try world.figure("answered", of: "users")))
     }
@@ -50,7 +50,7 @@ import Testing
         try sendRequests()
         #expect(try world.figure("success", of: "users") == (isOptional ? 1 : 0))
         #expect(try world.call("traffic.errors", "users").document?.keys == (isOptional ? [] : ["dependencyFailed"]))
-        #expect((try world.figure("issued", of: "web/b") > 0) == isOptional)
+        #expect((try world.figure("requests", of: "web/b") > 0) == isOptional)
     }
 
     @Test mutating func retriesBudgetAndBreakerChangeWhileItRuns() throws {
@@ -79,7 +79,7 @@ import Testing
         try world.call("traffic.call", "web/a")
         try world.call("traffic.balancer", "lb", ["to": "web", "check": ["interval": "1s"]])
         world.waitAndCheck(seconds: 10)
-        #expect(try world.figure("issued", of: "web/a") == 0)
+        #expect(try world.figure("requests", of: "web/a") == 0)
     }
 
     @Test mutating func aKilledCallerDoesNotRetry() throws {
@@ -129,7 +129,7 @@ import Testing
         try world.call("traffic.kill", "b-1", "1s")
         world.waitAndCheck(seconds: 60)
         #expect(abs(try world.figure("redelivered", of: "web/b") - 20) <= 1)
-        #expect(try world.figure("answered", of: "web/b") == world.figure("issued", of: "users"))
+        #expect(try world.figure("answered", of: "web/b") == world.figure("requests", of: "users"))
     }
 
     @Test(arguments: [["queue": 5], ["queueTimeout": "1s"]] as [BSONValue])
@@ -146,7 +146,7 @@ import Testing
         try world.call("traffic.configure", "b", ["workers": 1])
         try world.call("traffic.call", "web/b", ["mode": "async", "timeout": "1s"])
         try sendRequests()
-        let lost = try world.figure("issued", of: "users") - world.figure("answered", of: "web/b")
+        let lost = try world.figure("requests", of: "users") - world.figure("answered", of: "web/b")
         #expect(lost == 0)
     }
 
@@ -155,7 +155,7 @@ import Testing
         try world.call("traffic.fail", "b-1", 1)
         try sendRequests()
         #expect(try world.call("traffic.errors", "web/b").document?.keys == ["serverError"])
-        #expect(try world.figure("attempts", of: "web/b") == 3 * world.figure("issued", of: "users"))
+        #expect(try world.figure("attempts", of: "web/b") == 3 * world.figure("requests", of: "users"))
     }
 
     @Test mutating func aFullQueueOpensTheBreaker() throws {

@@ -30,8 +30,7 @@ struct RunStatistics {
             "waiting": .number(open), "throughput": throughput,
         ]
         if run.issued >= Int64(RunSpecification.requestLimit) { document.append("endedBy", "requestLimit") }
-        let latency = latencies { _ in true }
-        for (name, value) in latency { document.append(name, value) }
+        for (name, value) in latencies({ _ in true }) { document.append(name, value) }
         document.append("reads", .document(part { !$0.isWrite }))
         document.append("writes", .document(part(\.isWrite)))
         document.append("checkOut", .document(spans(ended.map(\.waited))))
@@ -40,8 +39,6 @@ struct RunStatistics {
         if run.specification.readsOwnWrites {
             document.append("lostReads", .number(Int64(ended.lazy.filter(\.isStale).count)))
         }
-        // The old place of the percentiles, which mongodb/connection-pools of 0.13.0 reads.
-        document.append("latency", .document(latency))
         return document
     }
 

@@ -11,7 +11,9 @@ extension Platform {
         guard regions.probes.count < Self.probeLimit else {
             throw .badValue("A sandbox can have at most \(Self.probeLimit) probes.")
         }
-        let index = startProbe(try probeSpecification(try arguments.options(0)))
+        let options = try arguments.options(0)
+        if !rules.hasOldNames { try options.refuseHidden() }
+        let index = startProbe(try probeSpecification(options))
         return ["ok": 1, "name": .string(regions.probes[index].specification.name)]
     }
 
@@ -50,10 +52,10 @@ extension Platform {
         for (name, writes) in [("reads", false), ("writes", true)] {
             var part = figures.counts(writes: writes)
             for (key, value) in figures.latencies(writes: writes) { part.append(key, value) }
-            ProbeStatistics.appendOldNames(to: &part)
+            if rules.hasOldNames { ProbeStatistics.appendOldNames(to: &part) }
             document.append(name, .document(part))
         }
-        ProbeStatistics.appendOldNames(to: &document)
+        if rules.hasOldNames { ProbeStatistics.appendOldNames(to: &document) }
         return document
     }
 

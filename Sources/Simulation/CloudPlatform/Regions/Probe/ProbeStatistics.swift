@@ -26,7 +26,7 @@ struct ProbeStatistics {
         ]
     }
 
-    /// Repeats the counts under their old names, which archived labs such as patterns/cap of 0.4.0 read.
+    /// Repeats the counts under their old names.
     static func appendOldNames(to document: inout BSONDocument) {
         for (old, name) in [("attempts", "requests"), ("successes", "answered"), ("failures", "failed")] {
             document.append(old, document[name] ?? .null)
