@@ -91,6 +91,13 @@ def test_warns_where_docker_compose_stops(program, entry, encoding, words):
     assert words in warnings(program)
 
 
+@pytest.mark.parametrize("entry", ["<<: defaults", r'A: "a\/b"', "A: { b: c }", "1: a"])
+def test_refuses_the_yaml_that_docker_compose_refuses(program, entry):
+    write_files(program.folder, {"compose.yaml": f"services:\n  db:\n    image: mongo\n    environment:\n      {entry}\n"})
+    assert compose_config(program).returncode != 0
+    assert "compose.yaml:5: " in program.run("shell", "--compose", "compose.yaml", input="").stderr
+
+
 def convert(program, services, files, *commands):
     """Returns the report, and the texts of the lab's files."""
     initiate = "docker compose exec db mongosh --eval 'rs.initiate()'"

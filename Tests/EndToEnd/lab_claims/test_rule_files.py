@@ -64,6 +64,7 @@ def test_a_mistake_in_a_file_has_its_line_and_column(program):
         (RULE_FILE.replace("        for: 1m30s", "       for: 1m"), 8, 8, "Expected"),
         (RULE_FILE.replace("absent(up)", "\"{__name__=~'up|pro.*'} * 2\""), 12, 54, "several series"),
         (RULE_FILE.replace("Down", "Down?"), 12, None, "question mark"),
+        (RULE_FILE.replace("severity: page", "<<: defaults"), 9, 19, "can only merge"),
         (RULE_FILE + many, 111, 9, "at most 100 rules"),
         ("groups: " + "[" * 30_000, 1, 109, "nested too deeply"),
         ("- " * 30_000, 1, 203, "nested too deeply"),

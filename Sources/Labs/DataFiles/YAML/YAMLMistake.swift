@@ -74,6 +74,8 @@ package struct YAMLMistake: Error {
             "unknown escape character", "Unknown YAML escape sequence", "Put the value in single quotes",
             false
         ),
+        ("found unexpected ':'", "Missing space after a colon", "Add a space after the colon", false),
+        ("incompatible YAML document", "This YAML version is not supported", "Remove the line `%YAML`", false),
         ("block sequence entries are not allowed", "A list cannot start here", "Start it on the next line", false),
     ]
 }

@@ -19,6 +19,7 @@ package struct YAMLNode {
     package var content: Content
     package let mark: Mark
     package private(set) var anchor: String?
+    /// A standard tag has its short form, such as `!!str`.
     package private(set) var tag: String?
 
     /// Nil if the text has no document.
@@ -46,6 +47,7 @@ package struct YAMLNode {
         case YAML_ALIAS_EVENT: content = .alias(string(event.data.alias.anchor) ?? "")
         default: return nil
         }
+        tag = tag?.replacing("tag:yaml.org,2002:", with: "!!")
     }
 }
 

@@ -18,6 +18,7 @@ struct ComposeReader {
     private var project: ComposeProject
     private var variables: ComposeVariables
     private let root: YAMLValue
+    private let dialect: YAMLFile.Dialect
     /// The file's directory: empty, or with a trailing slash.
     private let directory: String
     private let file: FileFinder
@@ -26,9 +27,11 @@ struct ComposeReader {
     ///   - folderName: The name of the folder that `path` is relative to.
     ///   - variablesFile: Replaces the `.env` beside the file.
     static func read(
-        _ text: String, path: String, folderName: String, variablesFile: String?, file: @escaping FileFinder
+        _ text: String, as dialect: YAMLFile.Dialect, path: String, folderName: String, variablesFile: String?,
+        file: @escaping FileFinder
     ) throws(DataProblem) -> (ComposeProject, ComposeVariables) {
-        guard let root = try YAMLFile.parse(text), let services = root["services"], services.isMapping else {
+        guard let root = try YAMLFile.parse(text, as: dialect), let services = root["services"], services.isMapping
+        else {
             throw DataProblem("The file has no `services`", "Put the services below a line `services:`")
         }
         guard services.entries.count <= maxServices else {
@@ -48,7 +51,7 @@ struct ComposeReader {
         let name = try name(of: root, folder: parents.last.map { String($0) } ?? folderName, variables: &variables)
         var reader = ComposeReader(
             project: ComposeProject(path: path, name: name, variablesFile: variablesFile),
-            variables: variables, root: root,
+            variables: variables, root: root, dialect: dialect,
             directory: directory, file: file)
         for entry in root.entries where !["version", "name", "services", "volumes", "networks"].contains(entry.key) {
             if !entry.key.hasPrefix("x-") { reader.project.warnings.append("The key `\(entry.key)` is left out.") }
@@ -144,6 +147,10 @@ struct ComposeReader {
         case "command": container.command = try words(value)
         case "entrypoint": container.entrypoint = try words(value)
         case "environment":
+            // This refuses a mapping as a value, which `pairs` allows for `depends_on`.
+            for variable in value.entries where dialect == .goYAML && variable.value.isMapping {
+                _ = try text(variable.value)
+            }
             for pair in try pairs(value) {
                 container.environment[pair.name] = pair.value
                 container.ownVariables.insert(pair.name)

@@ -53,7 +53,8 @@ package final class HostFolderReader {
         let text = String(decoding: content.text, as: UTF8.self)
         do {
             let result = try ComposeReader.read(
-                text, path: file.path, folderName: name, variablesFile: variablesFile, file: addVariables)
+                text, as: files.origin.hasLenientYAML ? .lenient : .goYAML, path: file.path, folderName: name,
+                variablesFile: variablesFile, file: addVariables)
             project = result.0
             variables.append(result.1)
         } catch {

@@ -23,6 +23,9 @@ package struct LabOrigin: RawRepresentable, Sendable, Hashable, Codable {
     /// That decides the maximum of the edition's attempts.
     var skipsYAMLWithoutKeys: Bool { rawValue <= Self.release14.rawValue }
 
+    /// Whether a Compose file may have YAML that Docker Compose refuses or reads differently.
+    var hasLenientYAML: Bool { rawValue <= Self.release14.rawValue }
+
     /// Whether given variables are read-only. Correct work in earlier editions may change them, as by sorting an array.
     package var protectsGivenVariables: Bool { rawValue > Self.release14.rawValue }
 

@@ -110,7 +110,7 @@ struct YAMLReader {
         if depth > Self.maximumDepth {
             return (.yamlDepth, "This value is nested more than \(Self.maximumDepth) levels deep", "Reduce the nesting")
         }
-        guard let tag = node.tag?.replacing("tag:yaml.org,2002:", with: "!!") else { return nil }
+        guard let tag = node.tag else { return nil }
         if tag == "!!str", case .scalar(_, isPlain: false) = node.content { return nil }
         return (.yamlTag, "The tag `\(tag)` is not supported", "Remove it: every value is read as text")
     }
@@ -125,6 +125,10 @@ struct YAMLReader {
                 continue
             }
             let name = hidden.original(of: text) ?? text
+            if case .scalar("", isPlain: true) = item.content, let entry = entryWithoutSpace(name, at: place) {
+                entries.append(entry)
+                continue
+            }
             guard names.insert(name).inserted else {
                 findings.report(.yamlDuplicateKey, at: place, "Duplicate key `\(name)`", "Remove one of them")
                 continue
@@ -133,6 +137,18 @@ struct YAMLReader {
                 YAMLEntry(key: name, keyOffset: place, value: value(item, depth: depth + 1, hidden: hidden)))
         }
         return entries
+    }
+
+    /// Reports `{ shards:2 }`, which YAML reads as a key without a value, and returns what was meant.
+    private func entryWithoutSpace(_ text: String, at place: Int) -> YAMLEntry? {
+        let parts = text.split(separator: ":", maxSplits: 1).map { String($0) }
+        guard findings.source.origin.isCurrent, parts.count == 2, parts[0].allSatisfy(\.isLetter),
+            findings.source.hasText(text, at: place)
+        else { return nil }
+        let colon = place + parts[0].utf8.count
+        findings.report(.yamlSyntax, at: colon, "YAML reads `\(text)` as one word", "Add a space after the colon")
+        let value = YAMLValue(content: .scalar(parts[1], isPlain: true), offset: colon + 1)
+        return YAMLEntry(key: parts[0], keyOffset: place, value: value)
     }
 
     /// The offset in the file of a mark, whose column counts Unicode scalars.

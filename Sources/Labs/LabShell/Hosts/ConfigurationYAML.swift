@@ -15,7 +15,7 @@ enum ConfigurationYAML {
         let document = lines[..<end].map { $0.allSatisfy(\.isWhitespace) ? "" : $0 }.joined(separator: "\n")
         let root: YAMLValue?
         // The server accepts a repeated section, and has no merge keys.
-        do { root = try YAMLFile.parse(document, keepsAllKeys: true) } catch { throw syntaxError(error, of: program) }
+        do { root = try YAMLFile.parse(document, as: .mongod) } catch { throw syntaxError(error, of: program) }
         guard let root, root.isMapping else { throw .badOptions("No map found at top level of YAML config", program) }
         let settings = flattened(root, path: [])
         // No option has such a name, and the server's message would not show what is wrong with it.

@@ -1,5 +1,6 @@
 import BSON
 import CloudPlatform
+import DataFiles
 import LabSandbox
 import PlatformCore
 import PromQL
@@ -63,7 +64,8 @@ struct PrometheusCall {
     }
 
     func testRules() throws(CommandError) -> Reply {
-        let file = try RuleFile(try file(try arguments.string(0, "the file's name")))
+        let dialect: YAMLFile.Dialect = sandbox.copy.rules.hasLenientYAML ? .lenient : .goYAML
+        let file = try RuleFile(try file(try arguments.string(0, "the file's name")), as: dialect)
         let options = try arguments.options(1)
         let grid = try minutes(in: options)
         guard grid.count <= PromQLLimits.steps else {

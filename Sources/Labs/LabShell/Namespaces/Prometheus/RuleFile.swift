@@ -17,24 +17,24 @@ struct RuleFile {
     /// The name and the labels of each rule, as they are written.
     private var identities: Set<[String: String]> = []
 
-    init(_ source: SourceFile) throws(CommandError) {
+    init(_ source: SourceFile, as dialect: YAMLFile.Dialect) throws(CommandError) {
         guard source.text.utf8.count <= Self.maxBytes else {
             throw .inFile(source.name, line: 1, "A rule file can have at most \(Self.maxBytes >> 10) KiB.")
         }
         self.source = source.withoutFinalDocumentMarker
         WorkMeter.spend(source.text.utf8.count)
         do {
-            try readGroups()
+            try readGroups(as: dialect)
         } catch {
             let line = error.extra?["line"]?.double.map { Int($0) }
             throw YAMLFile.invisibleCharacter(in: source.text, upTo: line).map(source.locate) ?? error
         }
     }
 
-    private mutating func readGroups() throws(CommandError) {
+    private mutating func readGroups(as dialect: YAMLFile.Dialect) throws(CommandError) {
         let root: YAMLValue?
         do {
-            root = try YAMLFile.parse(source.text)
+            root = try YAMLFile.parse(source.text, as: dialect)
         } catch {
             throw source.locate(error)
         }
@@ -62,7 +62,7 @@ struct RuleFile {
     private func checkQuestionMarks() throws(CommandError) {
         guard source.text.contains("?") else { return }
         do {
-            _ = try YAMLFile.parse(source.text.replacing("?", with: "?["))
+            _ = try YAMLFile.parse(source.text.replacing("?", with: "?["), as: .lenient)
         } catch {
             throw .inFile(
                 source.name, line: error.line ?? 1, "Prometheus does not accept a question mark here.",

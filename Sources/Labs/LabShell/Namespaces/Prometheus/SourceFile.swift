@@ -15,7 +15,7 @@ struct SourceFile {
             lines[last] == "---" || lines[last].hasPrefix("--- ") && isBlank(lines[last].dropFirst(3))
         else { return self }
         // What precedes the marker must be complete: it could be inside a quoted value.
-        do { _ = try YAMLFile.parse(lines[..<last].joined(separator: "\n")) } catch { return self }
+        do { _ = try YAMLFile.parse(lines[..<last].joined(separator: "\n"), as: .lenient) } catch { return self }
         lines[last] = ""
         return SourceFile(name: name, text: lines.joined(separator: "\n"))
     }
