@@ -33,10 +33,14 @@ extension Cluster {
         ])
     }
 
+    /// The AutoMerger starts and stops with the balancer.
     private mutating func writeBalancerSetting(mode: String, stopped: Bool) throws(CommandError) {
         var document = catalog.settings.document("balancer") ?? ["_id": "balancer"]
         document["mode"] = .string(mode)
         document["stopped"] = .bool(stopped)
         try catalog.settings.write(document)
+        var merger = catalog.settings.document("automerge") ?? ["_id": "automerge"]
+        merger["enabled"] = .bool(!stopped)
+        try catalog.settings.write(merger)
     }
 }

@@ -160,9 +160,7 @@ extension Cluster {
     }
 
     private mutating func finish(_ migration: Migration, documents: Int, bytes: Int64) {
-        var details = stepDetails(migration, of: 6)
-        details.append("note", "success")
-        log("moveChunk.from", on: migration.from, migration.namespace.text, details: details)
+        log("moveChunk.from", on: migration.from, migration.namespace.text, details: stepDetails(migration, of: 6))
         conclude(migration, documents: documents, bytes: bytes, outcome: .committed)
     }
 

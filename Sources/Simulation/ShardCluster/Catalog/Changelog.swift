@@ -56,6 +56,7 @@ extension Cluster {
         }
         details.append("to", .string(self[migration.to].name))
         details.append("from", .string(self[migration.from].name))
+        details.append("note", "success")
         return details
     }
 }

@@ -91,10 +91,12 @@ package struct ClusterSettings: Sendable, Hashable {
         return ActiveWindow(startMinute: start, stopMinute: stop)
     }
 
+    /// Like the server, it ignores spaces before a number and anything after the minutes, such as seconds or "PM".
     private static func minute(_ value: BSONValue?) -> Int? {
-        let parts = value?.string?.split(separator: ":", omittingEmptySubsequences: false) ?? []
-        guard parts.count == 2, let hour = Int(parts[0]), let minute = Int(parts[1]), (0..<24).contains(hour),
-            (0..<60).contains(minute)
+        let parts = (value?.string ?? "").split(separator: ":", omittingEmptySubsequences: false)
+            .map { $0.drop(while: \.isWhitespace) }
+        guard parts.count >= 2, let hour = Int(parts[0]), let minute = Int(parts[1].prefix(while: \.isNumber)),
+            (0..<24).contains(hour), (0..<60).contains(minute)
         else { return nil }
         return hour * 60 + minute
     }

@@ -56,8 +56,22 @@ struct CatalogTests {
         #expect(try !open("00:00", "01:00", afterMinutes: 61))
         #expect(try open("23:00", "01:00", afterMinutes: 30))
         #expect(try !open("23:00", "01:00", afterMinutes: 120))
+        #expect(try open("19:00:00", "03:00:00", afterMinutes: 179))
+        #expect(try !open("19:00:00", "03:00:59", afterMinutes: 180))
+        #expect(try open(" 1: 5", "3:00 PM", afterMinutes: 65))
+        #expect(try !open(" 1: 5", "3:00 PM", afterMinutes: 181))
+        #expect(throws: CommandError.self) { try open("19:00:00", "19:00:30", afterMinutes: 1) }
+        #expect(throws: CommandError.self) { try open("7pm", "3am", afterMinutes: 1) }
         #expect(throws: CommandError.self) { try open("24:00", "01:00", afterMinutes: 1) }
         harness.wait(seconds: 1)
+    }
+
+    @Test func theAutoMergerStopsAndStartsWithTheBalancer() {
+        var harness = AdminHarness()
+        harness.run(["balancerStop": 1])
+        #expect(harness.cluster.catalog.settings.document("automerge") == ["_id": "automerge", "enabled": false])
+        harness.run(["balancerStart": 1])
+        #expect(harness.cluster.catalog.settings.document("automerge") == ["_id": "automerge", "enabled": true])
     }
 
     @Test func onlyTheNoBalanceFieldOfACollectionIsWritable() throws {

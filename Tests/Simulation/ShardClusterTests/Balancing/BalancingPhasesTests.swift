@@ -105,6 +105,8 @@ struct BalancingPhasesTests {
                 "shardCollection.start", "shardCollection.end", "split", "moveChunk.start", "moveChunk.to",
                 "moveChunk.commit", "moveChunk.from",
             ])
+        let received = harness.cluster.configDocuments("changelog")?.first { $0["what"] == "moveChunk.to" }
+        #expect(received?.value(at: ["details", "note"]) == "success")
         let last = harness.cluster.configDocuments("changelog")?.last
         #expect(last?.value(at: ["details", "note"])?.string == "success")
         #expect(last?.value(at: ["details", "from"])?.string == "shard-01")
