@@ -8,6 +8,7 @@ enum ReplyDigest {
         if first.head.hasPrefix("Shard "), reply.contains(where: { $0.head == "Totals" }) { return distribution(reply) }
         guard reply.count == 1 else { return nil }
         if first["queryPlanner"] != nil { return [first.keeping(planKeys)] }
+        if first["shards"]?.entries?.first?["queryPlanner"] != nil { return [pipelinePlan(first)] }
         return inserted(first).map { [$0] }
     }
 
@@ -15,6 +16,14 @@ enum ReplyDigest {
         "queryPlanner", "winningPlan", "stage", "shards", "shardName", "inputStage", "inputStages", "indexName",
         "executionStats", "nReturned", "executionTimeMillis", "totalKeysExamined", "totalDocsExamined",
     ]
+
+    /// A router's plan of an aggregation: the whole split, then the plan of each shard.
+    private static func pipelinePlan(_ reply: PrintedValue) -> PrintedValue {
+        let names = reply["shards"]?.entries?.map(\.key) ?? []
+        let shards = reply["shards"]?.keeping(planKeys.union(names))
+        let entries = [reply["mergeType"], reply["mergeShardId"], reply["splitPipeline"], shards]
+        return PrintedValue(head: reply.head, entries: entries.compactMap(\.self))
+    }
 
     /// The reply to `sh.status()`, with each collection at the top level.
     private static func status(_ reply: [PrintedValue]) -> [PrintedValue] {

@@ -73,6 +73,7 @@ struct ShellBoxTests {
         arguments: [
             ("sh.status()", "shardKey: { n: 1 }", "clusterId"),
             ("db.t.find({ n: 1 }).explain('executionStats')", "totalDocsExamined: 1", "planCacheKey"),
+            ("db.t.explain().aggregate([])", "splitPipeline: null", "planCacheKey"),
             ("db.t.getShardDistribution()", "docs: 1, chunks: 1 }", "estimated"),
             ("db.t.insertMany(Array.from({ length: 1500 }, (_, n) => ({ n })))", "... and 1499 more", "'19'"),
         ])

@@ -59,9 +59,7 @@ extension Machine {
         }
         var inspector = Inspector(limitBytes: limits.outputBytes)
         inspector.isBrief = true
-        if case .document(let fields) = state.heap[reference], fields["queryPlanner"] != nil {
-            inspector.depthLimit = Inspector.planDepthLimit
-        }
+        if isPlan(value) { inspector.depthLimit = Inspector.planDepthLimit }
         let text = inspector.text(of: shown, level: 0, in: &self) + ending
         if var table = wideTable {
             table.fallback = .text(text, hasCut: inspector.hasCut)

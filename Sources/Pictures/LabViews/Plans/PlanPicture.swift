@@ -52,6 +52,28 @@ package struct PlanPicture: Sendable, Hashable {
 
     /// Nil if the document is not a reply of `explain`.
     package init?(explain reply: BSONDocument) {
+        if reply["splitPipeline"] != nil { self.init(pipeline: reply) } else { self.init(reply, shard: nil) }
+    }
+
+    /// For an aggregation, a router returns only the plan of each shard.
+    private init?(pipeline reply: BSONDocument) {
+        let plans = (reply["shards"]?.document ?? [:]).compactMap { PlanPicture($1.document ?? [:], shard: $0) }
+        guard let first = plans.first else { return nil }
+        let runs = plans.compactMap(\.totals)
+        let totals = runs.map(\.ms).max().map { ms in
+            Totals(
+                returned: runs.map(\.returned).reduce(0, &+), keys: runs.map(\.keys).reduce(0, &+),
+                documents: runs.map(\.documents).reduce(0, &+), ms: ms)
+        }
+        let cursors = reply.value(at: ["splitPipeline", "mergerPart"])?.array?.first?.document
+        let merge = cursors?.value(at: ["$mergeCursors", "sort"]) == nil ? "SHARD_MERGE" : "SHARD_MERGE_SORT"
+        let root = Stage(
+            name: plans.count > 1 ? merge : "SINGLE_SHARD", returned: totals?.returned, keys: totals?.keys,
+            documents: totals?.documents, inputs: plans.map(\.root))
+        self.init(namespace: first.namespace, root: root, totals: totals)
+    }
+
+    private init?(_ reply: BSONDocument, shard: String?) {
         guard let planner = reply["queryPlanner"]?.document else { return nil }
         let statistics = reply["executionStats"]?.document
         guard let tree = statistics?["executionStages"]?.document ?? planner["winningPlan"]?.document else {
@@ -65,7 +87,7 @@ package struct PlanPicture: Sendable, Hashable {
         }
         self.init(
             namespace: planner["namespace"]?.string ?? "",
-            root: Stage(tree, shard: nil, plans: planner["winningPlan"]?.document, depth: 0), totals: run)
+            root: Stage(tree, shard: shard, plans: planner["winningPlan"]?.document, depth: 0), totals: run)
     }
 
     /// The maximum depth that is read. Real plans are never deeper.

@@ -14,13 +14,15 @@ extension Pipeline {
         return result
     }
 
-    private func reordered() throws(CommandError) -> Pipeline {
+    /// - Parameter movingLimits: False leaves a `$limit` where the server's `explain` shows it.
+    func reordered(movingLimits: Bool = true) throws(CommandError) -> Pipeline {
         var result = self
         result.stages = []
         for (index, stage) in stagesWithFilteredUnions.enumerated() {
             switch stage {
             case .match(let matcher): try result.add(matcher, maxStages: index + 1 + Self.maxAddedStages)
             case .sort(let pattern): result.add(pattern)
+            case .limit where !movingLimits: result.stages.append(stage)
             case .limit, .skip: result.stages.insert(stage, at: result.position(before: \.isOneToOne))
             default: result.stages.append(stage)
             }
@@ -161,7 +163,7 @@ extension MatchNode {
 
 extension Stage {
     /// Whether it turns each document into exactly one.
-    fileprivate var isOneToOne: Bool {
+    var isOneToOne: Bool {
         switch self {
         case .document, .lookup, .graphLookup: true
         default: false
@@ -169,7 +171,7 @@ extension Stage {
     }
 
     /// Whether each of its results has the same value at a path as the document that it comes from.
-    fileprivate func preserves(_ path: FieldPath) -> Bool {
+    func preserves(_ path: FieldPath) -> Bool {
         func avoids(_ changed: FieldPath?) -> Bool { changed?.parts.first != path.parts.first }
         return switch self {
         case .sort: true

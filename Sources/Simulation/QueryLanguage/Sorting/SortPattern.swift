@@ -11,6 +11,10 @@ package struct SortPattern: Sendable {
         package let isDescending: Bool
     }
 
+    package var specification: BSONDocument {
+        BSONDocument(fields.map { ($0.path.text, .int32($0.isDescending ? -1 : 1)) })
+    }
+
     /// Throws the server's error for directions other than 1 and -1.
     package init(_ specification: BSONDocument) throws(CommandError) {
         var fields: [Field] = []

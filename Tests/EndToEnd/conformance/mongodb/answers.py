@@ -3,7 +3,7 @@
 Values, the types of numbers, error codes, messages and labels are compared, and so is the order of fields in stored
 documents. What varies between two runs of a real server is removed: times, generated IDs, addresses, and the order of
 results that no sort determines. `explain` is reduced to the fields in PLAN_FIELDS; that of an aggregation to the
-targeted shards.
+targeted shards and the names of the stages in each part.
 """
 
 import collections
@@ -72,7 +72,9 @@ def comparable(step, answer):
         outcome["errmsg"] = SAMPLED_COUNT.sub("<count>", outcome["errmsg"] or "")
         return masked(outcome | {"fields": sorted(reply) if reply["ok"] else []})
     if "explain" in step.command and reply["ok"]:
-        return masked(targeted_shards(reply) if step.kind == "targets" or is_aggregation(step.command) else plan(reply))
+        if step.kind == "targets":
+            return targeted_shards(reply)
+        return masked(pipeline_split(reply) if is_aggregation(step.command) else plan(reply))
     if "cursor" in reply:
         # The order of fields is significant in a stored document, but not in one that the server generates.
         is_stored = step.database != "config" and ("find" in step.command or "aggregate" in step.command)
@@ -120,8 +122,13 @@ def is_aggregation(command):
     return "aggregate" in command or "aggregate" in command["explain"]
 
 
+def pipeline_split(reply):
+    parts = {part: [name for (name,) in stages] for part, stages in (reply.get("splitPipeline") or {}).items()}
+    merger = {name: reply.get(name) for name in ("mergeType", "mergeShardId")}
+    return targeted_shards(reply) | parts | merger | {"plans": sorted(reply.keys() & {"queryPlanner", "executionStats"})}
+
+
 def targeted_shards(reply):
-    """The server shows the shards' parts of a pipeline; the sandbox shows the plans of its leading stages."""
     if "shards" in reply:
         return {"shards": sorted(reply["shards"])}
     return {

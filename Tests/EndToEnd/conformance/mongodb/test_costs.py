@@ -14,7 +14,7 @@ SCRIPT = f"""
 db = db.getSiblingDB("{DATABASE}")
 const shards = {json.dumps(SHARD_NAMES)}.map(name => connect(name + "/{DATABASE}"))
 const profiled = run => fork(() => {{ for (const shard of shards) shard.setProfilingLevel(2); run(); return shards.flatMap(shard => shard.system.profile.find().toArray()).reduce((sum, entry) => sum + (entry.docsExamined ?? 0), 0) }})
-function measure({{ collection, pipeline }}) {{ const run = () => db[collection].aggregate(pipeline).toArray(), {{ value, shards, documentsRead }} = measureRequest(run); print(JSON.stringify({{ value, shards, documentsRead, profiled: profiled(run), explained: db[collection].explain("executionStats").aggregate(pipeline).executionStats.totalDocsExamined }})) }}
+function measure({{ collection, pipeline }}) {{ const run = () => db[collection].aggregate(pipeline).toArray(), {{ value, shards, documentsRead }} = measureRequest(run); print(JSON.stringify({{ value, shards, documentsRead, profiled: profiled(run), explained: Object.values(db[collection].explain("executionStats").aggregate(pipeline).shards).reduce((sum, shard) => sum + shard.executionStats.totalDocsExamined, 0) }})) }}
 """
 
 

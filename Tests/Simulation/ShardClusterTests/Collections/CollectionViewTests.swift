@@ -56,8 +56,8 @@ import Testing
     @Test mutating func explainShowsThePlanOnTheCollection() {
         let reply = harness.run(
             ["explain": ["find": "w", "filter": ["_id": 1]], "verbosity": "queryPlanner"], in: "t")
-        #expect(reply.value(at: ["queryPlanner", "namespace"]) == "t.sharded")
-        #expect(reply.value(at: ["queryPlanner", "winningPlan", "shards"])?.array?.count == 1)
+        #expect(reply.value(at: ["shards", "shard-01", "queryPlanner", "namespace"]) == "t.sharded")
+        #expect(reply["shards"]?.document?.count == 1)
     }
 
     @Test mutating func listCollectionsNamesThem() {

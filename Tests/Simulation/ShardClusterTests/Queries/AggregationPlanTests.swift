@@ -36,7 +36,7 @@ import Testing
         var command: BSONDocument = ["aggregate": "c", "pipeline": stages, "cursor": [:]]
         if let hint { command.append("hint", hint) }
         let reply = harness.run(["explain": .document(command), "verbosity": "executionStats"], in: "t")
-        let totals = reply.value(at: ["executionStats", "executionStages", "shards"])?.array?.first?.document ?? [:]
+        let totals = reply.value(at: ["shards", "shard-01", "executionStats"])?.document ?? [:]
         var found: [BSONDocument] = []
         var stage = totals["executionStages"]?.document
         while let inner = stage {
@@ -146,7 +146,8 @@ import Testing
             let counted = harness.run(command, in: "t").value(at: ["cursor", "firstBatch"])?.array?.first?.document
             #expect(counted?["n"]?.int64 == shape.width, "\(shape)")
             let plan = harness.run(["explain": .document(command), "verbosity": "executionStats"], in: "t")
-            #expect(plan.value(at: ["executionStats", "totalKeysExamined"])?.int64 == shape.width, "\(shape)")
+            let keys = plan.value(at: ["shards", "shard-01", "executionStats", "totalKeysExamined"])
+            #expect(keys?.int64 == shape.width, "\(shape)")
         }
     }
 

@@ -129,7 +129,9 @@ private struct Numbers {
             return [(stage["indexName"] ?? stage["stage"])?.string ?? ""] + inputs.flatMap(names)
         }
         let reply = run(["explain": .document(command)])
-        let shard = reply.value(at: ["executionStats", "executionStages", "shards"])?.array?.first?.document ?? [:]
+        let ofPipeline = reply["shards"]?.document?.first?.value.document?["executionStats"]
+        let ofQuery = reply.value(at: ["executionStats", "executionStages", "shards"])?.array?.first
+        let shard = (ofPipeline ?? ofQuery)?.document ?? [:]
         let counts = ["totalKeysExamined", "totalDocsExamined"].map { String(shard[$0]?.int64 ?? -1) }
         return names(shard["executionStages"] ?? .null).joined(separator: " ") + ": " + counts.joined(separator: ", ")
     }

@@ -23,8 +23,10 @@ extension Machine {
     /// Whether a value is the result of explain.
     func isPlan(_ value: Value) -> Bool {
         guard let reference = value.reference else { return false }
-        if case .lazyDocument(let lazy) = state.heap[reference] { return lazy.document["queryPlanner"] != nil }
-        return state.heap[reference].readField("queryPlanner") != nil
+        return ["queryPlanner", "splitPipeline"].contains { field in
+            if case .lazyDocument(let lazy) = state.heap[reference] { return lazy.document[field] != nil }
+            return state.heap[reference].readField(field) != nil
+        }
     }
 
     mutating func explain(_ command: BSONDocument, _ call: Call) throws(Interruption) -> Value {

@@ -62,13 +62,31 @@ extension Cluster {
         let latency = DocumentCosts.read(shards.map(\.statistics))
         let report = ExplainReport(
             cluster: self, namespace: name, query: query, shards: shards,
-            routerStage: isRouted ? Self.routerStage(query, write, shardCount: shards.count) : nil,
-            command: request.document)
-        var reply: BSONDocument = report.document(executes: executes, latency: latency)
-        if isRouted, let stages = request.document["pipeline"]?.array {
-            reply.append(fieldsOf: report.split(of: stages, executes: executes, latency: latency))
+            routerStage: isRouted ? Self.routerStage(query, write, shardCount: shards.count) : nil)
+        var reply: BSONDocument
+        if isRouted, request.name == "aggregate" {
+            reply = try split(request, among: shards.map(\.shard), query.matcher.constants)
+            reply.append("shards", .document(report.byShard(executes: executes, latency: latency)))
+        } else {
+            reply = report.document(executes: executes, latency: latency)
         }
+        reply.append(fieldsOf: ExplainReport.footer(for: request.document))
         return .reply(success(reply), latency: latency)
+    }
+
+    /// How a router divides a pipeline. A single shard runs all of it, unless another shard has to merge.
+    private func split(
+        _ request: CommandRequest, among targets: [ShardID], _ constants: ExpressionConstants
+    ) throws(CommandError) -> BSONDocument {
+        let split = try PipelineSplit(request.document["pipeline"]?.array ?? [], constants) { database, collection in
+            let name = Namespace(database ?? request.database, collection)
+            if let entry = catalog.collections[name], !entry.unsplittable { return nil }
+            return owners(of: name).first.map { self[$0].name }
+        }
+        let names = targets.map { self[$0].name }
+        let mergesElsewhere = split.mergeShard.map { names != [$0] } ?? false
+        guard names.count > 1 || mergesElsewhere else { return ["splitPipeline": .null] }
+        return split.explanation(namespace: try request.namespace().text)
     }
 
     /// Runs a pipeline on a copy, if the stages after its query change what is examined.

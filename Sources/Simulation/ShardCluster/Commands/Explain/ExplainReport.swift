@@ -30,12 +30,10 @@ struct ExplainReport {
     let shards: [ShardExplanation]
     /// The router's stage, which merges the shards' results; nil on a member, which shows its own plan.
     let routerStage: String?
-    let command: BSONDocument
 
     func document(executes: Bool, latency: Micros) -> BSONDocument {
         var report: BSONDocument = ["queryPlanner": .document(planner)]
         if executes { report.append("executionStats", .document(statistics(latency: latency))) }
-        report.append(fieldsOf: Self.footer(for: command))
         return report
     }
 
@@ -43,26 +41,18 @@ struct ExplainReport {
         ["command": .document(command), "serverInfo": ["version": .string(ServerVersion.text)]]
     }
 
-    /// What a router adds for an aggregation. With several shards, they run only the leading `$match` stages.
-    func split(of stages: [BSONValue], executes: Bool, latency: Micros) -> BSONDocument {
-        var fields: BSONDocument = ["splitPipeline": .null]
-        if shards.count > 1 {
-            let count: Int = stages.prefix { $0.document?.firstKey == "$match" }.count
-            let parts: BSONDocument = [
-                "shardsPart": .array(Array(stages[..<count])), "mergerPart": .array(Array(stages[count...])),
-            ]
-            fields = ["mergeType": "mongos", "splitPipeline": .document(parts)]
-        }
+    /// Each shard's own report under its name, as a router shows them for an aggregation.
+    func byShard(executes: Bool, latency: Micros) -> BSONDocument {
         let each = shards.map { (shard: ShardExplanation) -> (String, BSONValue) in
             let own = ExplainReport(
-                cluster: cluster, namespace: namespace, query: query, shards: [shard], routerStage: nil,
-                command: command)
-            var report: BSONDocument = ["host": .string(cluster.host(of: .primary(shard.shard)))]
+                cluster: cluster, namespace: namespace, query: query, shards: [shard], routerStage: nil)
+            var report: BSONDocument = [
+                "host": .string(cluster.host(of: .primary(shard.shard))), "explainVersion": "1",
+            ]
             report.append(fieldsOf: own.document(executes: executes, latency: latency))
             return (cluster[shard.shard].name, .document(report))
         }
-        fields.append("shards", .document(BSONDocument(each)))
-        return fields
+        return BSONDocument(each)
     }
 
     private var planner: BSONDocument {

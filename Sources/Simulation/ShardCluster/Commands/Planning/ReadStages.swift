@@ -32,7 +32,7 @@ extension TrialPlanner {
             return draft
         }
         var stage = PlanStage(scan.order == nil ? "OR" : "SORT_MERGE", .branches(scan), inputs: branches.map(\.stage))
-        if let order = scan.order { stage.details = ["sortPattern": Self.pattern(of: order)] }
+        if let order = scan.order { stage.details = ["sortPattern": .document(order.specification)] }
         var draft = Draft(stage: stage, unfetched: branches.flatMap(\.unfetched))
         if !plan.isExact { draft.fetch(filter: query.matcher) }
         return stages(above: draft, isSorted: plan.isSorted)
@@ -81,13 +81,9 @@ extension TrialPlanner {
         return draft
     }
 
-    private static func pattern(of sort: SortPattern) -> BSONValue {
-        .document(BSONDocument(sort.fields.map { ($0.path.text, .int32($0.isDescending ? -1 : 1)) }))
-    }
-
     private func add(_ sort: SortPattern, to draft: inout Draft) {
         let limit = query.limit == nil ? nil : query.reach
-        var details: BSONDocument = ["sortPattern": Self.pattern(of: sort), "memLimit": 104_857_600]
+        var details: BSONDocument = ["sortPattern": .document(sort.specification), "memLimit": 104_857_600]
         if let limit { details.append("limitAmount", .integer(limit)) }
         details.append("type", draft.unfetched.isEmpty ? "simple" : "default")
         draft.stage.wrap("SORT", .sort(limit: limit), details)
