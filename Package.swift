@@ -9,7 +9,7 @@ let isQuickBuild: Bool = build == "quick"
 /// The test targets of `make test`, and the only ones in the quick build. `make test-integration` runs the others.
 let testedInQuickBuild: Set<String> = [
     "SimKernelTests", "HashingTests", "BSONTests", "QueryLanguageTests", "ShardClusterTests", "ShellSyntaxTests",
-    "LabShellTests", "DataFilesTests", "LabFormatTests", "LabEngineTests",
+    "LabShellTests", "DataFilesTests", "LabFormatTests", "LabEngineTests", "AuthoringTests",
 ]
 
 /// The modules that a quick build optimises: those that save one learner the most time for their compile time.
@@ -191,7 +191,7 @@ let package = Package(
         labs.tests("LabShellTests", ["LabShell"], fixtures: ["Results.md"]),
         labs.tests("DataFilesTests", ["DataFiles", "SimKernel"]),
         labs.tests("LabFormatTests", ["LabFormat"], fixtures: ["Examples"]),
-        labs.tests("LabEngineTests", ["LabEngine"]),
+        labs.tests("LabEngineTests", ["LabEngine", "Authoring"]),
         labs.tests("LabLibraryTests", ["LabLibrary"]),
         labs.tests("LimitTests", ["LabFormat", "LabShell"]),
 

@@ -1,4 +1,4 @@
-package import LabEngine
+import LabEngine
 import LabFormat
 import LabLibrary
 import SystemIO

@@ -1,5 +1,5 @@
 import Foundation
-package import LabEngine
+import LabEngine
 import LabFormat
 package import LabLibrary
 import LabViews

@@ -1,28 +1,13 @@
 import LabFormat
 import SimKernel
+import TestSupport
 import Testing
 
 @testable import LabEngine
 
 /// Small labs, written as a lab's author would write them.
 enum Sample {
-    static let head = """
-        ---
-        title: A Sample
-        difficulty: beginner
-        minutes: 10
-        modes: [lab, demo, challenge, expert]
-        sandbox: { shards: 2, replicas: 3 }
-        database: shop
-        variables:
-          size: { pick: [small, large] }
-          other: { pick: [small, large], not: size }
-          count: { int: [10, 40], step: 10 }
-        ---
-
-        What it is about, with ${size}, ${other} and ${count}.
-
-        """
+    static let head: String = SampleLab.headWithVariables
 
     /// Parses a lab; a diagnostic fails the test.
     static func lab(_ text: String, origin: LabOrigin = .current) throws -> Lab {

@@ -1,3 +1,4 @@
+import Authoring
 import LabEngine
 import LabFormat
 import LabLibrary

@@ -85,8 +85,8 @@ struct Run: ParsableCommand {
 
     func run() throws {
         let library = try labs.searchPath(data)
-        var run = LabRun(lab: lab, course: course, learner: learner.choice, data: data, labsPath: labs.path)
-        run.mode = try mode ?? LabRun.defaultMode(in: library.course(played: course))
+        var run = AttemptLauncher(lab: lab, course: course, learner: learner.choice, data: data, labsPath: labs.path)
+        run.mode = try mode ?? AttemptLauncher.defaultMode(in: library.course(played: course))
         run.seed = seed
         run.caseID = caseID
         run.step = step

@@ -1,9 +1,9 @@
-import ShardCluster
+package import ShardCluster
 import Signatures
 
 /// Knows which documents are the lab's, and finds those that were lost or changed since the step began.
-struct DocumentGuard: Sendable {
-    typealias Loss = ProtectedCollection.Loss
+package struct DocumentGuard: Sendable {
+    package typealias Loss = ProtectedCollection.Loss
 
     private struct Comparison: Sendable {
         let version: CollectionVersion
@@ -11,7 +11,7 @@ struct DocumentGuard: Sendable {
     }
 
     private var setups: [(place: CollectionPlace, change: ProtectedCollection.SetupChange)] = []
-    private(set) var collections: [ProtectedCollection] = []
+    package private(set) var collections: [ProtectedCollection] = []
     /// The last result for each collection, which holds until the collection is written again.
     private var comparisons: [Comparison?] = []
 
@@ -47,7 +47,7 @@ struct DocumentGuard: Sendable {
         }
     }
 
-    func losses(in cluster: Cluster) -> [Loss] {
+    package func losses(in cluster: Cluster) -> [Loss] {
         var copy = self
         copy.update(in: cluster)
         return copy.losses

@@ -1,9 +1,9 @@
-import BSON
-import ShardCluster
+package import BSON
+package import ShardCluster
 import Signatures
 
 /// The lab's documents in one collection, as they were when the step began.
-struct ProtectedCollection: Sendable {
+package struct ProtectedCollection: Sendable {
     /// The collection before and after a setup that has changed it.
     struct SetupChange: Sendable {
         let before: CollectionVersion
@@ -11,7 +11,7 @@ struct ProtectedCollection: Sendable {
     }
 
     /// The documents that were deleted, or those that were changed.
-    struct Loss: Sendable, Hashable {
+    package struct Loss: Sendable, Hashable {
         let place: CollectionPlace
         let damage: DocumentDamage
         var count: Int = 0
@@ -19,7 +19,7 @@ struct ProtectedCollection: Sendable {
         var example: BSONValue?
     }
 
-    let place: CollectionPlace
+    package let place: CollectionPlace
     let forbidden: [DocumentDamage]
     private let start: CollectionVersion
     /// The same without the writes that no majority had.
@@ -37,12 +37,14 @@ struct ProtectedCollection: Sendable {
     }
 
     /// One stored document that must be kept.
-    var sample: BSONDocument? {
+    package var sample: BSONDocument? {
         start.storedIDs(mayBeMissingFrom: nil).lazy.compactMap { originals(withID: $0).first }.first
     }
 
     /// A load that was writing before a setup may be the learner's.
-    var hasGeneratedDocuments: Bool { setups.contains { $0.before.generatedEnd == 0 && $0.after.generatedEnd > 0 } }
+    package var hasGeneratedDocuments: Bool {
+        setups.contains { $0.before.generatedEnd == 0 && $0.after.generatedEnd > 0 }
+    }
 
     /// - Parameter intact: A later version without a loss, if one is known. Only what has changed since is compared.
     func losses(in now: CollectionVersion, since intact: CollectionVersion?) -> [Loss] {

@@ -14,7 +14,7 @@ extension Session {
     /// The verdicts on `documents: fixed` and on the risks that the step rejects.
     ///
     /// - Parameter explainsRisks: A risk may last only until the learner's next command, so its advice can wait.
-    func builtInVerdicts(explainsRisks: Bool = true) -> [Verdict] {
+    package func builtInVerdicts(explainsRisks: Bool = true) -> [Verdict] {
         let risks = step.rejectsRisks ? rejectedRisks : []
         var verdicts: [Verdict] = step.builtInConstraints.compactMap { constraint in
             var reasons: [Reason] = []
@@ -127,7 +127,7 @@ extension Session {
 }
 
 extension StepPlan {
-    var protectsDocuments: Bool { builtInConstraints.contains(.documents) }
+    package var protectsDocuments: Bool { builtInConstraints.contains(.documents) }
     var rejectsRisks: Bool { builtInConstraints.contains { $0 != .documents } }
 
     /// Like the scenario, the documents and the cluster are protected in the whole lab, so they are listed only beside

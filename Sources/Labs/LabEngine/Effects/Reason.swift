@@ -1,4 +1,4 @@
-import LabShell
+package import LabShell
 
 /// Why a part of a step does not hold: one false assertion, empty blank or open question.
 package struct Reason: Sendable, Hashable {
@@ -10,9 +10,9 @@ package struct Reason: Sendable, Hashable {
     package var message: String?
     package var remedy: Remedy?
     /// The conditions of the advice that failed, which only the lab's tests report.
-    var skippedConditions: [ChosenAdvice.SkippedCondition] = []
+    package internal(set) var skippedConditions: [ChosenAdvice.SkippedCondition] = []
     /// The line of the check on which the advice starts, from 1.
-    var adviceLine: Int?
+    package internal(set) var adviceLine: Int?
     var adviceValues: [String] = []
     /// Whether the assertion's value is `undefined`.
     var isUndefined: Bool = false

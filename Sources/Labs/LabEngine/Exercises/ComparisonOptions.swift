@@ -1,9 +1,9 @@
 import BSON
 
 /// What counts when two results are compared. Fields are dotted paths.
-struct ComparisonOptions: Sendable {
+package struct ComparisonOptions: Sendable {
     /// The fields whose values must be in the expected sequence.
-    var order: [String] = []
+    package internal(set) var order: [String] = []
     /// The arrays whose elements may be in any order.
     var unordered: [String] = []
     var ignored: [String] = []

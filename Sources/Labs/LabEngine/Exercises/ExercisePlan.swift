@@ -1,11 +1,11 @@
-import LabFormat
+package import LabFormat
 
 /// An `exercise` block with its variables replaced.
 package struct ExercisePlan: Sendable, Hashable {
     package struct Part: Sendable, Hashable {
         package let title: String
         package let code: String
-        let line: Int
+        package let line: Int
     }
 
     /// The exercise's number in its step, from 1.
@@ -17,8 +17,8 @@ package struct ExercisePlan: Sendable, Hashable {
     package let test: String?
     package let answers: [Part]
     package let wrongs: [Part]
-    let variants: [Part]
-    let block: ExerciseBlock
+    package let variants: [Part]
+    package let block: ExerciseBlock
 
     init(_ block: ExerciseBlock, number: Int, words: Substitution) {
         func part(_ part: ExerciseBlock.Part) -> Part {
@@ -45,11 +45,11 @@ package struct ExercisePlan: Sendable, Hashable {
     /// The id of a query's verdict.
     package var taskID: String { "exercise-\(number)" }
     /// The answer that gives the expected result.
-    var answer: String { answers.first?.code ?? "" }
-    var usesLabData: Bool { isQuery && !block.usesSandbox }
+    package var answer: String { answers.first?.code ?? "" }
+    package var usesLabData: Bool { isQuery && !block.usesSandbox }
 
     /// The editor's text for a solution that is a file, or ends with this exercise's test; nil for any other.
-    func code(of solution: Route) -> String? {
+    package func code(of solution: Route) -> String? {
         if solution.isFileText { return solution.text }
         guard let test, case let text = solution.text.trimmed, text.hasSuffix("\n" + test) else { return nil }
         return text.dropLast(test.count).trimmed

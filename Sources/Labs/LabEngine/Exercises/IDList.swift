@@ -1,14 +1,14 @@
-import BSON
-import LabShell
+package import BSON
+package import LabShell
 
 /// A command whose filter is replaced by the ids that it selects, as a learner could copy them from the expected rows.
-struct IDList: Sendable {
+package struct IDList: Sendable {
     let collection: String
     private let original: BSONDocument
     private let replacement: BSONDocument
 
     /// Nil if the command selects everything, nothing or by id, groups the documents, or writes only one.
-    init?(_ command: BSONDocument, in state: SessionState) {
+    package init?(_ command: BSONDocument, in state: SessionState) {
         guard let kind = command.firstKey, let collection = command[kind]?.string else { return nil }
         let selection = Self.selection(of: command)
         let filters = selection.compactMap { $0["$match"]?.document }.filter { !$0.isEmpty }
@@ -26,7 +26,7 @@ struct IDList: Sendable {
         replacement = Self.replacing(selection, in: command, with: ["_id": ["$in": .array(ids)]])
     }
 
-    var rewrite: QueryTrace.Rewrite { { $0 == original ? replacement : $0 } }
+    package var rewrite: QueryTrace.Rewrite { { $0 == original ? replacement : $0 } }
 
     /// The stages of a pipeline that selects the same documents; empty if the ids would not help.
     private static func selection(of command: BSONDocument) -> [BSONDocument] {

@@ -1,20 +1,20 @@
 import BSON
 import LabFormat
-import LabSandbox
-import LabShell
+package import LabSandbox
+package import LabShell
 import Signatures
-import SimKernel
+package import SimKernel
 
 /// Runs the code of an exercise, each time on a new copy of one state, and compares it with the first answer.
-struct QueryGrader: Sendable {
-    private(set) var exercise: ExercisePlan
-    private(set) var state: SessionState
-    private(set) var expected: QueryRun
+package struct QueryGrader: Sendable {
+    package private(set) var exercise: ExercisePlan
+    package private(set) var state: SessionState
+    package private(set) var expected: QueryRun
     /// Whether the change to the data is compared.
-    private(set) var writes: Bool = false
+    package private(set) var writes: Bool = false
     /// False if the answer ends with the acknowledgement of a write, or has no last value.
-    private(set) var comparesValue: Bool = true
-    private(set) var options: ComparisonOptions
+    package private(set) var comparesValue: Bool = true
+    package private(set) var options: ComparisonOptions
 
     init(_ exercise: ExercisePlan, of lab: Lab, on state: SessionState) {
         let block = exercise.block
@@ -40,7 +40,7 @@ struct QueryGrader: Sendable {
         if writing.expected.change?.edits.isEmpty == false { self = writing }
     }
 
-    func run(_ code: String, isAuthors: Bool = false, rewrite: QueryTrace.Rewrite? = nil) -> QueryRun {
+    package func run(_ code: String, isAuthors: Bool = false, rewrite: QueryTrace.Rewrite? = nil) -> QueryRun {
         var sandbox = state.sandbox
         return run(code, on: &sandbox, isAuthors: isAuthors, rewrite: rewrite)
     }
@@ -79,7 +79,7 @@ struct QueryGrader: Sendable {
     }
 
     /// Nil if either change is too large.
-    func compare(_ change: DataChange?, with answer: DataChange?) -> ChangeComparison? {
+    package func compare(_ change: DataChange?, with answer: DataChange?) -> ChangeComparison? {
         change == nil || answer == nil ? nil : comparison(change, answer)
     }
 
@@ -95,7 +95,7 @@ struct QueryGrader: Sendable {
     }
 
     /// Whether a run has the same outcome as another, by default the answer's. False if either has failed.
-    func matches(_ run: QueryRun, _ other: QueryRun? = nil) -> Bool {
+    package func matches(_ run: QueryRun, _ other: QueryRun? = nil) -> Bool {
         let value = other == nil ? expectedValue(closestTo: run.value) : other?.value
         let other = other ?? expected
         guard run.error == nil, other.error == nil, let changes = compare(run.change, with: other.change) else {
@@ -120,14 +120,14 @@ struct QueryGrader: Sendable {
     }
 
     /// The grader for the data after a change. The change runs like a setup, so the learner's shell does not see it.
-    func after(_ change: String) throws(ShellError) -> QueryGrader {
+    package func after(_ change: String) throws(ShellError) -> QueryGrader {
         var changed = state
         changed.checker.runsLabCode = true
         if let error = changed.checkerBox.value.run(change, on: &changed.sandboxBox.value).error { throw error }
         return replacingState(with: changed)
     }
 
-    func replacingState(with changed: SessionState) -> QueryGrader {
+    package func replacingState(with changed: SessionState) -> QueryGrader {
         var grader = self
         grader.state = changed
         if writes { grader.state.sandbox.startNewSecond() }
@@ -135,17 +135,17 @@ struct QueryGrader: Sendable {
         return grader
     }
 
-    func delayed(by span: Micros) -> QueryGrader {
+    package func delayed(by span: Micros) -> QueryGrader {
         var grader = self
         try? grader.state.sandbox.wait(span)
         grader.runAnswer()
         return grader
     }
 
-    var withoutData: QueryGrader? { try? after(Self.dropCollections) }
+    package var withoutData: QueryGrader? { try? after(Self.dropCollections) }
 
     /// The data for the exercises below one with `keep`.
-    var sandboxAfterAnswer: Sandbox {
+    package var sandboxAfterAnswer: Sandbox {
         var sandbox = state.sandbox
         _ = state.shell.query(exercise.answer, on: &sandbox, needsValue: false)
         // The answer ran on a copy of the shell, which would repeat its ObjectIds within this second.
@@ -160,7 +160,7 @@ struct QueryGrader: Sendable {
     }
 
     /// The graders of the author's variants, without those that fail.
-    var writtenVariants: [QueryGrader] { exercise.variants.compactMap { try? after($0.code) } }
+    package var writtenVariants: [QueryGrader] { exercise.variants.compactMap { try? after($0.code) } }
 
     var noun: String { writes ? "code" : "query" }
 
@@ -180,13 +180,19 @@ struct QueryGrader: Sendable {
     private mutating func runAnswer() { expected = run(exercise.answer, isAuthors: true) }
 
     private static let dropCollections: String = """
-        for (const x of \(Shortcut.collections)) {
+        for (const x of \(SessionState.collectionsScript)) {
           try { db.getSiblingDB(x.db).getCollection(x.name).drop() } catch (error) {}
         }
         """
 }
 
 extension SessionState {
+    /// An expression for the collections outside MongoDB's own databases, each as `{ db, name }`.
+    package static let collectionsScript: String = """
+        db.adminCommand({ listDatabases: 1 }).databases.filter(d => !["admin", "config", "local"].includes(d.name))
+        .flatMap(d => db.getSiblingDB(d.name).getCollectionNames().map(name => ({ db: d.name, name })))
+        """
+
     /// All rows of a `find` or an `aggregate`, which runs on a copy.
     func rows(of command: BSONDocument) -> [BSONValue] {
         let size = BSONValue.integer(Shell.maxResultRows)

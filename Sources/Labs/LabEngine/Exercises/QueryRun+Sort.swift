@@ -7,7 +7,7 @@ extension QueryRun {
     ]
 
     /// The keys by which the last command has sorted its result; empty if that has no order.
-    var sortKeys: [String] {
+    package var sortKeys: [String] {
         guard let command = commands.last else { return [] }
         guard let stages = command["pipeline"]?.array else { return command["sort"]?.document?.keys ?? [] }
         for stage in stages.reversed().compactMap(\.document) {
@@ -46,5 +46,5 @@ extension QueryRun {
 
 extension String {
     /// Whether this code calls `sort` with a function or with no argument, as on an array.
-    var sortsArray: Bool { contains(/\.sort\(\s*(?:[()]|function\b|\w+\s*=>)/) }
+    package var sortsArray: Bool { contains(/\.sort\(\s*(?:[()]|function\b|\w+\s*=>)/) }
 }

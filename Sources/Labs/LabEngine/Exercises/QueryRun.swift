@@ -1,18 +1,18 @@
-import BSON
-import LabShell
+package import BSON
+package import LabShell
 import ShardCluster
 import ShardStorage
 
 /// What the code of an exercise has returned and changed.
-struct QueryRun: Sendable {
-    let result: ShellResult
+package struct QueryRun: Sendable {
+    package let result: ShellResult
     /// Empty unless the exercise writes; nil if it is too large to compare.
-    var change: DataChange? = DataChange()
+    package internal(set) var change: DataChange? = DataChange()
 
-    var value: BSONValue? { result.value }
-    var error: ShellError? { result.error }
-    var excess: BudgetExcess? { result.excess }
-    var commands: [BSONDocument] { result.trace?.commands ?? [] }
+    package var value: BSONValue? { result.value }
+    package var error: ShellError? { result.error }
+    package var excess: BudgetExcess? { result.excess }
+    package var commands: [BSONDocument] { result.trace?.commands ?? [] }
 
     /// Whether the code ends with a write that succeeds even if it has nothing to do.
     var endsWithRepeatableWrite: Bool {
@@ -22,7 +22,7 @@ struct QueryRun: Sendable {
     }
 
     /// Whether there is a last value other than the acknowledgement of a write.
-    var returnsData: Bool {
+    package var returnsData: Bool {
         guard let value else { return false }
         guard let write = result.trace?.finalWrite, write != "findAndModify" else { return true }
         // For example, drop() returns true, and createIndex() returns a name.

@@ -1,4 +1,4 @@
-import BSON
+package import BSON
 import Wording
 
 /// Compares two results as data. A list has a row for each element, and any other value is one row.
@@ -163,10 +163,10 @@ struct ResultComparison {
 }
 
 extension BSONValue {
-    var rows: [BSONValue] { array ?? [self] }
+    package var rows: [BSONValue] { array ?? [self] }
 
     /// A row that is not a document has the single column `value`.
-    var asRow: BSONDocument { document ?? ["value": self] }
+    package var asRow: BSONDocument { document ?? ["value": self] }
 
     fileprivate var cells: [String: BSONValue] { Dictionary(asRow.map { ($0.key, $0.value) }) { first, _ in first } }
 }

@@ -96,7 +96,7 @@ extension Session {
         return verdict
     }
 
-    func grader(of exercise: ExercisePlan) -> QueryGrader {
+    package func grader(of exercise: ExercisePlan) -> QueryGrader {
         exercises.graders[exercise.number] ?? QueryGrader(exercise, of: plan.lab, on: state)
     }
 

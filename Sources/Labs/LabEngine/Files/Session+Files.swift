@@ -19,7 +19,7 @@ extension Session {
     }
 
     /// The current step's files, even if the learner may not see them yet.
-    var unhiddenFiles: [StepFile] { step.files.map { file($0, content: content(of: $0)) } }
+    package var unhiddenFiles: [StepFile] { step.files.map { file($0, content: content(of: $0)) } }
 
     /// A template can read what the learner's shell hides.
     private var reasonToHideCase: String? {

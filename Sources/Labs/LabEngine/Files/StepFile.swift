@@ -23,7 +23,7 @@ package struct StepFile: Sendable, Hashable {
     package let tested: String?
     package internal(set) var content: Content
     /// The line of its block.
-    let line: Int
+    package let line: Int
 
     package var text: String? {
         if case .text(let pieces) = content { pieces.map(\.text).joined() } else { nil }

@@ -5,6 +5,9 @@ package struct SessionIdentity: Sendable, Hashable {
     /// The learner of calls that name none.
     package static let unnamed = "me"
 
+    /// The name of a learner with whom labs are tested, counted from 1.
+    package static func testLearner(_ number: Int) -> String { "learner-\(number)" }
+
     package var course: String
     package var lab: String
     package var learner: String

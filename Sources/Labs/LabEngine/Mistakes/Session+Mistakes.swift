@@ -93,8 +93,6 @@ extension Session {
         return nil
     }
 
-    private var block: Step? { StepProof(entry: self).block }
-
     /// Whether the first check that fails gives the advice that it would have given at the step's start.
     private func isUntouched(firstFailureIn verdicts: [Verdict]) -> Bool {
         guard state.tries.start == nil, verdicts.brokenConstraints.isEmpty,
@@ -113,7 +111,7 @@ extension Session {
         if let constraint = step.builtInConstraints.first(where: { $0.id == broken?.id }) {
             return [MadeMistake(step: stepNumber, key: Mistake(constraint).key)]
         }
-        let failing = zip(block?.checks ?? [], verdicts).filter { !$0.1.holds }
+        let failing = zip(writtenStep?.checks ?? [], verdicts).filter { !$0.1.holds }
         guard let (check, verdict) = failing.first(where: \.0.isConstraint) ?? failing.first else { return [] }
         let key = Mistake.key(ofLine: verdict.adviceLine ?? verdict.reasons.first?.adviceLine, in: check)
         var values = verdict.reasons.first?.adviceValues ?? verdict.adviceValues
@@ -134,7 +132,7 @@ extension Session {
     }
 
     private func mistakes(inQuiz number: Int, why: [String]) -> [Mistake] {
-        guard let quiz = block?.quizzes[number: number], let answer = lastAnswer(to: number) else { return [] }
+        guard let quiz = writtenStep?.quizzes[number: number], let answer = lastAnswer(to: number) else { return [] }
         guard case .options(let options) = quiz.response, case .options(let shown) = step.quizzes[number - 1].response
         else { return [Mistake(quiz, quiz.feedback.texts.first(where: why.contains) ?? Mistake.otherAnswer)] }
         let chosen = (Answers.options(answer, of: shown.count) ?? []).map { shown[$0 - 1].text }

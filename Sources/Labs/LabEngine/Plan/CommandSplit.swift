@@ -1,7 +1,7 @@
-import ShellSyntax
+package import ShellSyntax
 
 /// Splits a block of shell code into the commands that a learner would type one after the other.
-enum CommandSplit {
+package enum CommandSplit {
     /// UTF-8 ranges of whole lines: each covers the statements that share a line, with their comments.
     static func ranges(_ text: String) throws(SyntaxDiagnostic) -> [Range<Int>] {
         let program = try Parser.parseBlock(text).get()
@@ -23,7 +23,7 @@ enum CommandSplit {
         }
     }
 
-    static func commands(_ text: String) throws(SyntaxDiagnostic) -> [String] {
+    package static func commands(_ text: String) throws(SyntaxDiagnostic) -> [String] {
         let source = SourceText(text)
         return try ranges(text).map { source.slice(SourceSpan(start: $0.lowerBound, end: $0.upperBound)) }
     }
@@ -36,11 +36,11 @@ enum CommandSplit {
 }
 
 /// A command normalized for comparison: without spaces, quotes, semicolons and comments.
-struct CommandSpelling: Equatable {
+package struct CommandSpelling: Equatable {
     private var bytes: [UInt8] = []
     private let isCommandLine: Bool
 
-    init(_ text: String) {
+    package init(_ text: String) {
         var quote: UInt8?
         var isComment = false
         isCommandLine = HostScript.starts(text)
@@ -63,7 +63,7 @@ struct CommandSpelling: Equatable {
     var isWait: Bool { bytes.starts(with: "wait(".utf8) || (isCommandLine && bytes.starts(with: "sleep".utf8)) }
 
     /// Whether this is the shown command, with any text in its blanks.
-    func matches(_ command: ShownCommand) -> Bool {
+    package func matches(_ command: ShownCommand) -> Bool {
         let wildcards = Dictionary(uniqueKeysWithValues: command.blanks.map { ($0, "\0") })
         let parts = Self(command.text(entered: wildcards)).bytes.split(separator: 0, omittingEmptySubsequences: false)
         guard let first = parts.first, bytes.starts(with: first) else { return false }

@@ -3,7 +3,7 @@ package struct ExpectedOutput: Sendable, Hashable {
     /// The expected text, with variables replaced.
     let text: String
     /// The line of the `shell` block.
-    let line: Int
+    package let line: Int
 
     /// The text that matches only an empty output.
     static let nothing: String = "(no output)"
@@ -28,7 +28,7 @@ package struct ExpectedOutput: Sendable, Hashable {
         return text.count - position >= last.count && text.suffix(last.count).elementsEqual(last)
     }
 
-    static func tidy(_ text: String) -> String {
+    package static func tidy(_ text: String) -> String {
         var lines = text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
             var line = line
             while line.last?.isWhitespace == true { line.removeLast() }

@@ -115,7 +115,7 @@ extension Enhancement {
 }
 
 extension Substitution {
-    init(_ variables: [DrawnVariable]) {
+    package init(_ variables: [DrawnVariable]) {
         self.init(Dictionary(variables.map { ($0.name, $0.value) }, uniquingKeysWith: { first, _ in first }))
     }
 }

@@ -31,7 +31,7 @@ package indirect enum PlannedNode: Sendable {
 
 /// The nodes of one kind, in file order.
 extension StepPlan {
-    var shells: [ShellPlan] { nodes.compactMap { if case .shell(let plan) = $0 { plan } else { nil } } }
+    package var shells: [ShellPlan] { nodes.compactMap { if case .shell(let plan) = $0 { plan } else { nil } } }
     package var proseTexts: [Prose] { nodes.compactMap { if case .prose(let text) = $0 { text } else { nil } } }
     package var fills: [FillPlan] { nodes.compactMap { if case .fill(let plan) = $0 { plan } else { nil } } }
     package var quizzes: [QuizPlan] { nodes.compactMap { if case .quiz(let plan) = $0 { plan } else { nil } } }
@@ -48,7 +48,7 @@ extension StepPlan {
     /// False if a picture or a dashboard takes the scene's place for the whole step.
     package var showsScene: Bool { (sceneReplacement == nil || reveals(.scene)) && dashboard == nil }
 
-    var hasForm: Bool { nodes.contains { if case .form = $0 { true } else { false } } }
+    package var hasForm: Bool { nodes.contains { if case .form = $0 { true } else { false } } }
 
     package var controls: ControlsBlock? {
         for case .controls(let block) in nodes { return block }

@@ -4,8 +4,8 @@ import LabShell
 import ShellSyntax
 
 /// Commands that run before the learner's first input, with their line in the lab.
-struct SetupBlock: Sendable, Hashable {
-    let source: String
+package struct SetupBlock: Sendable, Hashable {
+    package let source: String
     let line: Int
     /// The file that the commands come from.
     let script: AttachedFile?

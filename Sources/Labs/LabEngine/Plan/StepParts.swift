@@ -7,9 +7,9 @@ package struct ShellPlan: Sendable, Hashable {
     package let commands: [ShownCommand]
     package let blanks: [OpenBlank]
     /// The block's commands with every blank filled.
-    let solution: [String]
+    package let solution: [String]
     /// Nil if there is no `output` block.
-    let expectedOutput: ExpectedOutput?
+    package let expectedOutput: ExpectedOutput?
 
     package static let outputLabel = "Expected output:"
 
@@ -35,6 +35,11 @@ package struct CheckPlan: Sendable {
 
     /// The points of each assertion of a `check each`.
     var shares: [Int] { PointShares.even(points, over: script.assertions.count) }
+
+    /// A plain check with the same kind, title and points, and another script.
+    package func replacingScript(with script: CheckScript) -> CheckPlan {
+        CheckPlan(kind: kind, title: title, points: points, script: script, line: line)
+    }
 }
 
 package struct GoalPlan: Sendable, Hashable {
@@ -42,7 +47,7 @@ package struct GoalPlan: Sendable, Hashable {
     package let points: Int
     package let value: String
     package let better: GoalBlock.Better
-    let par: Double?
+    package let par: Double?
     let unit: String
 }
 
@@ -67,21 +72,21 @@ package struct QuizPlan: Sendable, Hashable {
     let unit: String?
     /// Its variables are not replaced yet.
     package let feedback: QuizBlock.Feedback
-    let experiment: Experiment
+    package let experiment: Experiment
     package let waits: Bool
 
     /// What is shown in its place while it waits.
     package var waitingNote: String { "Answer question \(number - 1) first." }
 
     /// See `QuizBlock.Experiment`.
-    struct Experiment: Sendable, Hashable {
+    package struct Experiment: Sendable, Hashable {
         let when: String?
-        let after: String?
+        package let after: String?
         let result: String?
         let explanation: String?
 
         /// Whether the author specified what settles the prediction.
-        var isNamed: Bool { when != nil || after != nil }
+        package var isNamed: Bool { when != nil || after != nil }
     }
 
     /// Whether the right answer is an expression other than a literal.

@@ -37,10 +37,10 @@ package struct StepPlan: Sendable {
     /// See `Step.allowed`.
     let allowed: [ScenarioEntry]
     let fixed: [ScenarioEntry]
-    let builtInConstraints: [BuiltInConstraint]
+    package let builtInConstraints: [BuiltInConstraint]
     let setup: [SetupAction]
     /// The `given` blocks, which run in the learner's shell when the step begins.
-    let given: [SetupBlock]
+    package let given: [SetupBlock]
     /// The functions and methods that a solution uses; empty unless the step shows them in this mode.
     package let words: [MethodHelp]
     /// The step's contents, in file order.
@@ -48,8 +48,8 @@ package struct StepPlan: Sendable {
     /// Markdown, like `passed`, in which the front end replaces variables.
     package let hints: [String]
     package let passed: String?
-    let alert: Prose?
-    let caption: LabReference?
+    package let alert: Prose?
+    package let caption: LabReference?
     /// Its blocks are not among the `nodes`.
     package let dashboard: Dashboard?
     package let files: [FileBlock]
@@ -69,7 +69,7 @@ package struct Route: Sendable, Hashable {
     /// False if a wrong answer may fail anything.
     var namesFailures: Bool = true
     /// Words that the advice of those checks must contain.
-    var says: [String] = []
+    package internal(set) var says: [String] = []
     package let line: Int
     /// Whether `text` is that of the file which the step's exercise edits. There are no commands then.
     package var isFileText: Bool = false
@@ -82,9 +82,17 @@ extension Route {
     }
 
     /// What a wrong answer should fail, for messages.
-    package var expectedFailures: String { fails.isEmpty ? "a check" : StepProof.list(fails) }
+    package var expectedFailures: String { fails.isEmpty ? "a check" : Self.list(checks: fails) }
 
-    init(fileText: String, values: Substitution, name: String = "", fails: [String] = [], line: Int) {
+    package static func list(checks titles: [String]) -> String {
+        titles.isEmpty ? "no check" : titles.map { "\"\($0)\"" }.joined(separator: ", ")
+    }
+
+    package init(commands: [String], name: String = "", line: Int) {
+        self.init(name: name, isOwn: false, commands: commands, text: "", fails: [], line: line)
+    }
+
+    package init(fileText: String, values: Substitution, name: String = "", fails: [String] = [], line: Int) {
         self.init(
             name: name, isOwn: false, commands: [], text: values.file(fileText).withoutFinalLineBreak, fails: fails,
             line: line, isFileText: true)

@@ -47,4 +47,9 @@ package enum VariableDraw {
 package struct DrawnVariable: Sendable, Hashable {
     package var name: String
     package var value: String
+
+    package init(name: String, value: String) {
+        self.name = name
+        self.value = value
+    }
 }

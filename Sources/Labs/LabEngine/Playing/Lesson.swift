@@ -1,4 +1,4 @@
-import LabFormat
+package import LabFormat
 
 /// Plays a step as a learner would: its parts in order, and as much of the solution as each task needs.
 package struct Lesson: Sendable {
@@ -27,7 +27,8 @@ package struct Lesson: Sendable {
     /// - Parameter session: It must have just entered its step.
     package init(_ session: Session) {
         self.session = session
-        solution = session.step.solutions.first.map { $0.isOwn ? [] : StepProof(entry: session).commands(of: $0) } ?? []
+        solution =
+            session.step.solutions.first.map { $0.isOwn ? [] : RoutePlayer(entry: session).commands(of: $0) } ?? []
         remaining = solution[...]
         self.session.fillsExplanations = false
     }
@@ -128,11 +129,11 @@ package struct Lesson: Sendable {
     /// Looks for the settings that an open prediction asks about, among those next to the solution.
     private mutating func tryPrediction(with block: ControlsBlock) {
         guard let prediction, !session.isAnswered(quiz: prediction) else { return }
-        let sample = ControlSample(block, from: session)
-        let others = block.controls.indices.flatMap { sample.variations(of: sample.solution, along: $0) }
+        let grid = ControlGrid(block)
+        let others = block.controls.indices.flatMap { grid.variations(of: grid.solution, along: $0) }
         let before = self
-        for point in [sample.solution] + others.filter({ $0 != sample.solution }) {
-            take(sample.settings(at: point).input, isSolution: point == sample.solution)
+        for point in [grid.solution] + others.filter({ $0 != grid.solution }) {
+            take(grid.settings(at: point).input, isSolution: point == grid.solution)
             if session.isAnswered(quiz: prediction) { return }
             self = before
         }
@@ -186,7 +187,7 @@ package struct Lesson: Sendable {
 }
 
 extension TrySettings {
-    init(solutionOf block: ControlsBlock) {
+    package init(solutionOf block: ControlsBlock) {
         self.init(defaultsOf: block)
         chosen = block.controls.map(\.solution)
     }

@@ -14,7 +14,7 @@ extension StepPlan {
     ///
     /// The step's own commands go block by block with the files between them. Of any other route only the commands are
     /// known, so files before the step's first command are filled first, the others last.
-    func moves(_ route: Route?) -> [Move] {
+    package func moves(_ route: Route?) -> [Move] {
         var moves = quizzes.filter(\.predict).map(Move.answer)
         if let route, !route.isOwn {
             let firstShell = nodes.firstIndex(where: \.isShell) ?? nodes.endIndex
@@ -37,7 +37,7 @@ extension PlannedNode {
     fileprivate var isShell: Bool { if case .shell = self { true } else { false } }
 
     /// The moves at the node's place in the file; questions are answered before or after all of them.
-    var moves: [Move] {
+    package var moves: [Move] {
         switch self {
         case .shell(let plan): plan.solution.map(Move.command)
         case .fill(let plan): plan.blanks.map(Move.fill)

@@ -5,7 +5,7 @@ extension Session {
     /// It stops after the last of those blocks.
     ///
     /// - Parameter solvesTasks: Whether to run the default try, and the first solution where a task is still open.
-    func playLesson(solvesTasks: Bool) -> [[[Effect]]] {
+    package func playLesson(solvesTasks: Bool) -> [[[Effect]]] {
         var lesson = Lesson(self)
         var blocks: [[[Effect]]] = []
         var checks = 0

@@ -21,10 +21,12 @@ extension Session {
     /// Plays the current step's first solution, unless the step has passed.
     package mutating func solveStep() throws(SessionError) {
         guard !hasPassed(step: stepNumber) else { return }
-        let proof = StepProof(entry: self)
-        let (result, end) = proof.solution(proof.routes[0])
+        let player = RoutePlayer(entry: self)
+        let route = step.solutions.first
+        let (failure, _, end) = player.play(step.moves(route), route.map(player.commands) ?? [])
         guard end.hasPassed(step: stepNumber) else {
-            throw .unsolved(lab: plan.lab.id, line: result.line, step: stepNumber, message: result.failure ?? "")
+            let line = failure?.line ?? route?.line ?? step.line
+            throw .unsolved(lab: plan.lab.id, line: line, step: stepNumber, message: failure?.text ?? "")
         }
         self = end
     }
@@ -51,4 +53,8 @@ extension Session {
 extension Lab {
     /// The steps that are played in a mode.
     package func steps(in mode: Mode) -> [Step] { steps.filter { $0.isPlayed(in: mode) } }
+}
+
+extension Step {
+    package func isPlayed(in mode: Mode) -> Bool { modes.isEmpty || modes.contains(mode) }
 }

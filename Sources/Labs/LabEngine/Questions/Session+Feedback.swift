@@ -28,7 +28,7 @@ extension Session {
         return (mistake?.why ?? feedback.why).map { [$0] } ?? []
     }
 
-    func expected(_ response: QuizBlock.Response) -> Result<ExpectedAnswer, EvaluationError> {
+    package func expected(_ response: QuizBlock.Response) -> Result<ExpectedAnswer, EvaluationError> {
         switch response {
         case .expression(let source, let within):
             evaluator.result(plan.values.shell(source.text)).map { .value($0, within: within) }
@@ -40,7 +40,7 @@ extension Session {
 
 extension ExpectedAnswer {
     /// The answer as a learner would type it.
-    var text: String {
+    package var text: String {
         switch self {
         case .value(let value, _): value.answerText
         case .spellings(let spellings): spellings.first ?? ""

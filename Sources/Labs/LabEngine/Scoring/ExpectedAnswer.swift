@@ -1,12 +1,12 @@
-import BSON
+package import BSON
 import LabFormat
 
 /// The right answer to a question without options. Typed answers are compared with it by value.
-enum ExpectedAnswer {
+package enum ExpectedAnswer {
     case value(BSONValue, within: Double?)
     case spellings([String])
 
-    enum Judgement: Equatable {
+    package enum Judgement: Equatable {
         case right, wrong
         /// The message depends only on the type of the right answer, so a free try reveals nothing about its value.
         case unreadable(String)
@@ -104,7 +104,7 @@ enum ExpectedAnswer {
     }
 
     /// Allows for floating-point error, and for a fraction that is cut off after eight significant digits.
-    static func isClose(_ given: Double, to expected: Double, within: Double?) -> Bool {
+    package static func isClose(_ given: Double, to expected: Double, within: Double?) -> Bool {
         guard expected.isFinite else { return given == expected }
         let margin = within ?? 0
         // The upper bound keeps large counts and amounts of money exact.

@@ -34,7 +34,7 @@ extension Session {
     package var closingText: String? { step.passed.map { evaluator.filled($0).markdown } }
 
     /// Evaluates the lab's checks and expressions on the current state.
-    var evaluator: CheckEvaluator {
+    package var evaluator: CheckEvaluator {
         var evaluator = state.evaluator(stepStart)
         evaluator.numberStyle = plan.lab.numberStyle
         evaluator.variables = plan.values
@@ -45,7 +45,7 @@ extension Session {
     /// The verdicts on the step's parts, in this order: checks, built-in constraints, questions, files, exercises, goals.
     ///
     /// `known` are verdicts on the same sandbox; their checks are not run again.
-    func evaluateParts(known: [Verdict] = [], explains: Bool = true) -> [Verdict] {
+    package func evaluateParts(known: [Verdict] = [], explains: Bool = true) -> [Verdict] {
         let checks = step.checks.enumerated().map { index, check in
             index < known.count && check.kind != .keep ? known[index] : verdict(check, explains: explains)
         }
@@ -77,7 +77,7 @@ extension Session {
         for index in verdicts.indices where verdicts[index].part == .keep { verdicts[index].points = 0 }
     }
 
-    func verdict(_ check: CheckPlan, explains: Bool) -> Verdict {
+    package func verdict(_ check: CheckPlan, explains: Bool) -> Verdict {
         if check.kind == .keep {
             let reasons = state.invariants.reasons(of: check.title)
             let holds = reasons.isEmpty && !check.script.assertions.isEmpty

@@ -107,5 +107,5 @@ extension Session {
 
 extension Array {
     /// The element that a learner means by a number, counted from 1; nil for any other number.
-    subscript(number number: Int) -> Element? { number >= 1 && number <= count ? self[number - 1] : nil }
+    package subscript(number number: Int) -> Element? { number >= 1 && number <= count ? self[number - 1] : nil }
 }

@@ -76,7 +76,7 @@ extension Input {
 
 extension Effect {
     /// For authors: why the lab could not continue.
-    var labFailure: String? {
+    package var labFailure: String? {
         if case .refused(let refusal) = self, case .continueFromSolution(let cause) = refusal.remedy { return cause }
         if case .failed(let text) = self { return text }
         return nil

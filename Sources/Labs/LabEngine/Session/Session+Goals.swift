@@ -3,7 +3,7 @@ import LabFormat
 
 extension Session {
     /// A goal earns points once the step passes, by how close its value is to par; it never prevents the step from passing.
-    func verdict(goal index: Int, stepHolds: Bool) -> Verdict {
+    package func verdict(goal index: Int, stepHolds: Bool) -> Verdict {
         let goal = step.goals[index]
         let pars = records[current].pars
         guard let par = pars.indices.contains(index) ? pars[index] : nil else {
@@ -29,7 +29,7 @@ extension Session {
     }
 
     /// Nil unless it is a finite number.
-    func value(of goal: GoalPlan) -> Double? {
+    package func value(of goal: GoalPlan) -> Double? {
         var evaluator = state.evaluator(stepStart)
         evaluator.provide(ViewBlock.actionsName, as: .array(actions.map(\.value)))
         guard let number = evaluator.value(goal.value)?.double, number.isFinite else { return nil }

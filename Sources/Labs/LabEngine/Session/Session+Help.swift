@@ -23,7 +23,7 @@ extension Session {
         let cost = records[current].score.charge(price)
         let unseen = step.hints.indices.filter { !records[current].hintsShown.contains($0) }
         let start = openExercise > 1 ? step.exercises[openExercise - 1].block.line : 0
-        let index = unseen.first { start > 0 && StepProof(entry: self).block?.hints[$0].line ?? 0 > start } ?? unseen[0]
+        let index = unseen.first { start > 0 && writtenStep?.hints[$0].line ?? 0 > start } ?? unseen[0]
         records[current].hintsShown.append(index)
         return [
             .hint(number: shown + 1, of: step.hints.count, text: step.hints[index], cost: cost),

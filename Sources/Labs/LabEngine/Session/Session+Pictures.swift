@@ -65,7 +65,7 @@ extension Session {
     }
 
     /// Why a picture shows nothing, or not all that it names; nil if it is complete.
-    func problem(with block: ViewBlock) -> String? {
+    package func problem(with block: ViewBlock) -> String? {
         do throws(CommandError) {
             let last = setting("last", of: block)
             if let last { _ = try Span.parse(.string(last), named: "last") }
@@ -92,5 +92,5 @@ extension Session {
 }
 
 extension Lab {
-    var introPictures: [ViewBlock] { intro.compactMap { if case .view(let block) = $0 { block } else { nil } } }
+    package var introPictures: [ViewBlock] { intro.compactMap { if case .view(let block) = $0 { block } else { nil } } }
 }

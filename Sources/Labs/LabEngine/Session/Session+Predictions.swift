@@ -58,7 +58,7 @@ extension Session {
     }
 
     /// False if the prediction names no experiment.
-    func hasRunExperiment(of quiz: QuizPlan, with command: CommandSpelling?) -> Bool {
+    package func hasRunExperiment(of quiz: QuizPlan, with command: CommandSpelling?) -> Bool {
         guard let after = quiz.experiment.after else { return isDecided(quiz: quiz.number, in: state.sandbox) }
         return step.experimentLine(of: quiz).map(hasRun) ?? (command == CommandSpelling(after))
     }

@@ -86,7 +86,7 @@ extension Session {
     /// The session after the commands of the step's first solution, played from a state.
     ///
     /// - Parameter prediction: If given, the solution stops once this prediction's experiment has run.
-    func afterSolution(from state: SessionState, until prediction: QuizPlan? = nil) -> Session {
+    package func afterSolution(from state: SessionState, until prediction: QuizPlan? = nil) -> Session {
         var trial = self
         trial.state = state
         trial.deferred = nil

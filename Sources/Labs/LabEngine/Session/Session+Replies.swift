@@ -21,7 +21,7 @@ extension Session {
             return
         }
         let hasFailed: Bool = effects.compactMap(\.failureText).contains {
-            StepProof(entry: self).shownCommands[number: number]?.mayFail(with: $0) != true
+            RoutePlayer(entry: self).shownCommands[number: number]?.mayFail(with: $0) != true
         }
         records[current].replies[number] = LineReply(
             input: journal.lines.count + 1, effects: effects, hasFailed: hasFailed)

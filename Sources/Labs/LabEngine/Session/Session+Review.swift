@@ -28,7 +28,7 @@ package struct ReviewedRisk: Sendable, Hashable, Encodable {
 
 extension Session {
     /// The risks that the learner brought in during the step, then those that it accepts. Each kind appears once.
-    var risksOfStep: [ReviewedRisk] { risks(among: RiskKind.allCases) }
+    package var risksOfStep: [ReviewedRisk] { risks(among: RiskKind.allCases) }
 
     var rejectedRisks: [ReviewedRisk] {
         risks(among: step.builtInConstraints.compactMap { RiskKind(rawValue: $0.id) })

@@ -47,5 +47,5 @@ extension Session {
     }
 
     /// Lets proofs look at the assertions alone.
-    mutating func forgetScenarioChanges() { state.shell.scenario?.changes = [] }
+    package mutating func forgetScenarioChanges() { state.shell.scenario?.changes = [] }
 }

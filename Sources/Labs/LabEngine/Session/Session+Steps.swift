@@ -5,7 +5,7 @@ import SimKernel
 
 extension Session {
     /// Enters a step: runs its set-up, and saves the state that `start` refers to.
-    mutating func enter(_ index: Int) throws(SessionError) {
+    package mutating func enter(_ index: Int) throws(SessionError) {
         guard index > 0, records[index - 1].continuesFromReference else { return try enter(index, from: state) }
         if records[index - 1].needsRecovery { return recover(entering: index) }
         try enter(index, from: referenceState())

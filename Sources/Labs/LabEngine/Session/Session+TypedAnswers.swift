@@ -2,7 +2,7 @@ import BSON
 import LabFormat
 
 extension Session {
-    func judge(_ text: String, _ expected: ExpectedAnswer, in quiz: QuizPlan) -> ExpectedAnswer.Judgement {
+    package func judge(_ text: String, _ expected: ExpectedAnswer, in quiz: QuizPlan) -> ExpectedAnswer.Judgement {
         func judged(_ text: String) -> ExpectedAnswer.Judgement {
             let judgement = expected.judge(text, question: quiz.ask, unit: quiz.unit, style: plan.lab.numberStyle)
             if isDeferred, judgement != .right { return judge(inOtherNotation: text, expected, in: quiz) ?? judgement }

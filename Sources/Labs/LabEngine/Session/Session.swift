@@ -20,14 +20,14 @@ package struct Session: Sendable {
         _modify { yield &stateBox.value }
     }
     /// The state at the start of the current step, after its set-up: what `start(() => x)` sees.
-    var stepStart: SessionState {
+    package internal(set) var stepStart: SessionState {
         _read { yield stepStartBox.value }
         _modify { yield &stepStartBox.value }
     }
     /// One per step, in order.
     var records: [StepRecord]
     /// Index of the current step.
-    var current = 0
+    package internal(set) var current = 0
     /// States before each input of this step that changed something.
     var undoHistory = UndoHistory()
     var externalRun: ExternalRun {
@@ -51,7 +51,7 @@ package struct Session: Sendable {
     /// Whether the learner may read the debriefs of ended steps. It affects only advice, and is not recorded.
     package var allowsSolutions = false
     /// Lets a lab's tests read the advice for a learner who has not found the cause.
-    var ignoresDiagnosis = false
+    package var ignoresDiagnosis = false
     /// The current rules, except while lines of an earlier behaviour are replayed.
     var rules = InputRules() {
         didSet { applyRules() }
@@ -134,7 +134,7 @@ package struct Session: Sendable {
     }
 
     /// Performs an input without recording it in the journal.
-    mutating func perform(_ input: Input, spectator: Spectator? = nil) -> [Effect] {
+    package mutating func perform(_ input: Input, spectator: Spectator? = nil) -> [Effect] {
         defer { Assert.noViolations(state.sandbox.violations.map { "\($0) after \(input)" }) }
         if !input.isExternal { externalRun = ExternalRun() }
         if hasGivenUp(step: stepNumber), input.affectsPoints { return refusalAfterGivingUp }

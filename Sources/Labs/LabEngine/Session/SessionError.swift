@@ -36,7 +36,7 @@ package enum SessionError: Error, Sendable, Hashable, CustomStringConvertible {
     }
 
     /// The line of the block that failed.
-    var line: Int? {
+    package var line: Int? {
         switch self {
         case .unreadable(_, let line, _), .setup(_, let line, _), .unsolved(_, let line, _, _): line
         default: nil

@@ -1,21 +1,21 @@
-import BSON
+package import BSON
 import LabFormat
 
 /// Markdown in which each `{{= expression}}` has been replaced by its value.
-struct FilledText {
-    struct Failure {
-        let expression: String
+package struct FilledText {
+    package struct Failure {
+        package let expression: String
         /// The number of line breaks before it.
-        let lineOffset: Int
-        let error: EvaluationError
+        package let lineOffset: Int
+        package let error: EvaluationError
     }
 
     /// Shown where an expression has no value.
-    static let placeholder = "(no value)"
+    package static let placeholder = "(no value)"
 
     var markdown = ""
     var values: [String] = []
-    var failures: [Failure] = []
+    package internal(set) var failures: [Failure] = []
 }
 
 extension CheckEvaluator {
@@ -26,7 +26,7 @@ extension CheckEvaluator {
     }
 
     /// - Parameter known: The values of those `expressions(in:)` that were evaluated with the constants of a check.
-    func filled(_ markdown: String, known: [String: BSONValue] = [:]) -> FilledText {
+    package func filled(_ markdown: String, known: [String: BSONValue] = [:]) -> FilledText {
         var result = FilledText()
         var lineOffset = 0
         for piece in TextValues.pieces(markdown) {

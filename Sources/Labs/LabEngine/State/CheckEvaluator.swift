@@ -1,8 +1,8 @@
-import BSON
+package import BSON
 import LabFormat
 import LabSandbox
-import LabShell
-import ShellSyntax
+package import LabShell
+package import ShellSyntax
 import SimKernel
 
 /// Why an expression of the lab has no value.
@@ -11,7 +11,7 @@ package struct EvaluationError: Error, Sendable {
 }
 
 /// Evaluates the lab's checks and expressions on discarded copies of the sandbox.
-struct CheckEvaluator {
+package struct CheckEvaluator {
     private var shellBox: CopyOnWrite<Shell>
     private let sandboxBox: CopyOnWrite<Sandbox>
     private let startBox: CopyOnWrite<Sandbox>
@@ -35,8 +35,8 @@ struct CheckEvaluator {
     mutating func provide(_ name: String, as value: BSONValue) { shellBox.value.provide(name, as: value) }
 
     /// Which assertions of a check hold, and why others do not.
-    struct Outcome {
-        let holds: [Bool]
+    package struct Outcome {
+        package let holds: [Bool]
         /// Omits assertions that are false only because of a value that an earlier reason names.
         let reasons: [Reason]
         let quantity: Quantity?
@@ -47,7 +47,7 @@ struct CheckEvaluator {
     /// - Parameter measures: Whether to evaluate the check's quantity in the same run.
     /// - Parameter explains: False leaves out the reasons, whose values are slow to find, unless the quantity is met.
     /// - Parameter advises: Whether to find the first advice even so.
-    func outcome(
+    package func outcome(
         of check: CheckPlan, measures: Bool = false, explains: Bool = true, advises: Bool = false,
         tracker: RunTracker? = nil
     ) -> Outcome {
@@ -91,7 +91,7 @@ struct CheckEvaluator {
         return reason
     }
 
-    func fieldReads(of check: CheckPlan) -> [Int: FieldReads] {
+    package func fieldReads(of check: CheckPlan) -> [Int: FieldReads] {
         CheckRun.fieldReads(
             of: check.script, shell: shellBox.value, sandbox: sandboxBox.value, start: startBox.value,
             knowsCause: knowsCause)
@@ -106,7 +106,7 @@ struct CheckEvaluator {
         run(script.prefix(neededBy: expressions), measuring: expressions).numbers
     }
 
-    func run(
+    package func run(
         _ script: CheckScript, measuring expressions: [Expression] = [], listsConstants: Bool = false,
         tracker: RunTracker? = nil, prelude: CheckPrelude? = nil
     ) -> CheckResult {
@@ -125,7 +125,7 @@ struct CheckEvaluator {
     func reasons(of keep: CheckPlan) -> [Reason] { outcome(of: keep).reasons }
 
     /// The value of an expression; nil if it does not parse, fails, or is null.
-    func value(_ expression: String) -> BSONValue? { try? result(expression).get() }
+    package func value(_ expression: String) -> BSONValue? { try? result(expression).get() }
 
     func result(_ expression: String, isGenerated: Bool = false) -> Result<BSONValue, EvaluationError> {
         Parser.expression(expression, isGenerated: isGenerated).mapError { EvaluationError(message: $0.text) }.flatMap {

@@ -1,5 +1,5 @@
 /// Monitors a step's `keep` checks. One that was false once stays broken, until undo restores an earlier state.
-struct InvariantMonitor: Sendable {
+package struct InvariantMonitor: Sendable {
     let keeps: [CheckPlan]
     /// Why each keep broke, by index; nil while it holds.
     private(set) var broken: [[Reason]?]
@@ -22,7 +22,7 @@ struct InvariantMonitor: Sendable {
         }
     }
 
-    func reasons(of title: String) -> [Reason] {
+    package func reasons(of title: String) -> [Reason] {
         for (keep, reasons) in zip(keeps, broken) where keep.title == title { return reasons ?? [] }
         return []
     }

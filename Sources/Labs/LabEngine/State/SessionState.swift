@@ -37,12 +37,12 @@ package struct SessionState: Sendable {
         get { historyBox.value.hasOwnWrites }
         set { historyBox.value.hasOwnWrites = newValue }
     }
-    var documents: DocumentGuard {
+    package internal(set) var documents: DocumentGuard {
         get { historyBox.value.documents }
         set { historyBox.value.documents = newValue }
     }
     var historyBox = CopyOnWrite(History())
-    var invariants = InvariantMonitor([])
+    package internal(set) var invariants = InvariantMonitor([])
     /// The driver port's connections, oldest first.
     var connections: [ExternalConnection] = []
     /// The shell that runs checks; it has the lab's variables and database and what set-ups declare, but nothing of the
@@ -84,7 +84,7 @@ package struct SessionState: Sendable {
     package var database: String { shell.database }
 
     /// Hashes the sandbox's state. Shell variables are left out: they affect no verdict except through the sandbox.
-    func stateHash() -> UInt64 { sandbox.stateHash() }
+    package func stateHash() -> UInt64 { sandbox.stateHash() }
 
     /// Whether a command since an earlier state did more than read or fail immediately.
     func hasSomethingToUndo(since earlier: SessionState) -> Bool {

@@ -123,7 +123,7 @@ extension Session {
 
 extension Effect {
     /// Why a command was not carried out; nil for other effects.
-    var failureText: String? {
+    package var failureText: String? {
         switch self {
         case .error(let error, _): error.text
         case .failed(let text): text

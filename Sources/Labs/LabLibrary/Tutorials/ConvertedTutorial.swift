@@ -55,7 +55,8 @@ package struct ConvertedTutorial {
         func play(sandbox: String?) -> (head: String, runner: TutorialRunner)? {
             let head = Self.head(of: tutorial, cluster: cluster, sandbox: sandbox)
             guard let lab = parseLab(text: head + "## Commands {.reading}\n", path: labPath, files: cluster.files).lab,
-                let session = try? Session(lab, identity: SessionIdentity(lab: lab.id, learner: TestLearners.name(1)))
+                let session = try? Session(
+                    lab, identity: SessionIdentity(lab: lab.id, learner: SessionIdentity.testLearner(1)))
             else { return nil }
             let hasHosts = lab.hostsParameter != nil
             var runner = TutorialRunner(

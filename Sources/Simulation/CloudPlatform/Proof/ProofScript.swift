@@ -18,7 +18,7 @@ struct ProofScript: Sendable {
     let properties: ProofProperties
     let began: Micros
     var phase: Phase = .waitingForCluster
-    var result: ProofResult
+    var result: ProofRunDocument
     /// When inserts began.
     var insertingSince: Micros = 0
     /// Shards at the last check, and since when.

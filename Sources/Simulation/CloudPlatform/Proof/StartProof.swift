@@ -34,7 +34,7 @@ extension Platform {
             return error.message
         }
         try files.put(ProofSource.logName, "", at: place)
-        let result = ProofResult(began: now, testID: generator.hexadecimal(12))
+        let result = ProofRunDocument(began: now, testID: generator.hexadecimal(12))
         scripts.append(
             ProofScript(instance: instance, plan: invocation.plan, properties: properties, began: now, result: result))
         prepareCluster(script: scripts.count - 1, cluster: &cluster)

@@ -1,4 +1,4 @@
-package import LabEngine
+import LabEngine
 package import LabLibrary
 import LabViews
 

@@ -1,4 +1,4 @@
-package import LabEngine
+import LabEngine
 import LabFormat
 package import LabLibrary
 import Wording

@@ -1,5 +1,5 @@
 import Foundation
-package import LabEngine
+import LabEngine
 package import LabFormat
 
 /// Decides how reports name files. Labs that were found by searching have absolute paths.

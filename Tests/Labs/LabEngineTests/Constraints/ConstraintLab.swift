@@ -1,5 +1,6 @@
 import LabFormat
 
+@testable import Authoring
 @testable import LabEngine
 
 /// A lab with 40 orders, whose first step asks for an index.

@@ -1,6 +1,7 @@
 import LabFormat
 import Testing
 
+@testable import Authoring
 @testable import LabEngine
 
 @Suite("A query and its answer are a complete exercise")

@@ -1,6 +1,7 @@
 import LabFormat
 import Testing
 
+@testable import Authoring
 @testable import LabEngine
 
 @Suite("Solved steps of a lab that is being written")
@@ -77,5 +78,18 @@ struct SolvedStepsTests {
         let edition = LabEdition(lab: try Sample.lab(Self.text), enhancements: [])
         #expect(LabTest(edition).run().passed)
         #expect(LabTest(edition, isWanted: { false }).run().results.count < 3)
+    }
+
+    @Test("Solves the steps before a given step, and can play its wrong answers")
+    func skipping() throws {
+        var session = try Shop.session()
+        try session.solveSteps(before: 3)
+        #expect(session.stepNumber == 3)
+        #expect(session.passedSteps == 2)
+        #expect(session.wrongAnswers == ["too many"])
+        let moves = try #require(session.moves(ofWrongAnswer: "too many"))
+        #expect(session.playEach(moves) == [])
+        #expect(session.verdictsOfCheck().filter { $0.part == .check && !$0.holds }.map(\.title) == ["Item 3"])
+        #expect(session.moves(ofWrongAnswer: "nothing") == nil)
     }
 }

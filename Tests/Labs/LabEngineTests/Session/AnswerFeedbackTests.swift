@@ -1,6 +1,7 @@
 import LabFormat
 import Testing
 
+@testable import Authoring
 @testable import LabEngine
 
 @Suite("Feedback, units and notations of typed answers")

@@ -5,6 +5,7 @@ import Signatures
 import TestSupport
 import Testing
 
+@testable import Authoring
 @testable import LabEngine
 
 @Suite("The review of a passed step")

@@ -2,7 +2,7 @@ import BSON
 import ShardCluster
 
 /// Compares two changes to the same data by the data that they leave behind.
-struct ChangeComparison {
+package struct ChangeComparison {
     private static let maxTargetsShown: Int = 6
 
     private let actual: DataChange
@@ -30,7 +30,7 @@ struct ChangeComparison {
         }
     }
 
-    var isEqual: Bool { differing.isEmpty }
+    package var isEqual: Bool { differing.isEmpty }
 
     /// The first difference. Exams show it too, so it names no expected field or value.
     var problem: String? {

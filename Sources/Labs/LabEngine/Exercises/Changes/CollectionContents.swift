@@ -1,16 +1,16 @@
-import BSON
+package import BSON
 import LabShell
 import QueryLanguage
-import ShardCluster
+package import ShardCluster
 import ShardStorage
 
 /// A collection or a view as clients see it. It reads the shards' storage, so it needs no login and no virtual time.
-struct CollectionContents {
+package struct CollectionContents {
     private let name: Namespace
     private let cluster: Cluster
     private let parts: [(stored: StoredCollection, orphans: [ShardKeyRange])]
 
-    init(_ name: Namespace, in cluster: Cluster) {
+    package init(_ name: Namespace, in cluster: Cluster) {
         self.name = name
         self.cluster = cluster
         parts = cluster.shards(holding: name).compactMap { shard in
@@ -18,7 +18,7 @@ struct CollectionContents {
         }
     }
 
-    static func names(in cluster: Cluster) -> [Namespace] {
+    package static func names(in cluster: Cluster) -> [Namespace] {
         (cluster.databaseNames.flatMap(cluster.namespaces) + cluster.catalog.views.names).filter {
             $0.database != "config" && !$0.collection.hasPrefix("system.")
         }
@@ -44,7 +44,7 @@ struct CollectionContents {
     }
 
     /// Nil if there are too many to compare.
-    var documents: [BSONDocument]? { documents(max: Shell.maxResultRows) }
+    package var documents: [BSONDocument]? { documents(max: Shell.maxResultRows) }
 
     /// Nil if there are more.
     func documents(max: Int) -> [BSONDocument]? {

@@ -1,9 +1,9 @@
-import BSON
-import LabSandbox
-import ShardCluster
+package import BSON
+package import LabSandbox
+package import ShardCluster
 
 /// The difference between the data before and after a run of code.
-struct DataChange: Sendable {
+package struct DataChange: Sendable {
     enum Subject: String, Sendable, CaseIterable, Encodable {
         case document, index, collection
 
@@ -13,23 +13,23 @@ struct DataChange: Sendable {
         fileprivate var identifier: String { self == .document ? "_id" : "name" }
     }
 
-    struct Target: Sendable, Hashable {
-        let namespace: Namespace
+    package struct Target: Sendable, Hashable {
+        package let namespace: Namespace
         let subject: Subject
     }
 
     /// An insert has no `old`, and a deletion has no `new`.
-    struct Edit: Sendable, Equatable {
-        var old: BSONDocument?
-        var new: BSONDocument?
+    package struct Edit: Sendable, Equatable {
+        package internal(set) var old: BSONDocument?
+        package internal(set) var new: BSONDocument?
     }
 
-    private(set) var edits: [Target: [Edit]] = [:]
+    package private(set) var edits: [Target: [Edit]] = [:]
 
-    init() {}
+    package init() {}
 
     /// Nil if a changed collection has too many documents to compare.
-    init?(from start: Sandbox, to end: Sandbox) {
+    package init?(from start: Sandbox, to end: Sandbox) {
         let generated = GeneratedValues(from: start, to: end)
         for name in Set([start.cluster, end.cluster].flatMap(CollectionContents.names)) {
             let old = CollectionContents(name, in: start.cluster)
@@ -49,7 +49,7 @@ struct DataChange: Sendable {
     }
 
     /// The old and new versions of all changed documents.
-    var documents: [BSONDocument] {
+    package var documents: [BSONDocument] {
         edits.filter { $0.key.subject == .document }.values.joined().flatMap { [$0.old, $0.new].compactMap(\.self) }
     }
 

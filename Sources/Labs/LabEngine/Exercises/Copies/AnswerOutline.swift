@@ -1,17 +1,17 @@
-import BSON
+package import BSON
 
 /// The collections, fields and constants that the commands of an answer use.
-struct AnswerOutline {
+package struct AnswerOutline {
     /// The collection of the last command comes first.
     private(set) var collections: [String] = []
     /// By collection, the fields on which a `$lookup` joins it.
-    private(set) var joinKeys: [String: [String]] = [:]
+    package private(set) var joinKeys: [String: [String]] = [:]
     /// The values that an update stores.
-    private(set) var written: Set<BSONValue> = []
+    package private(set) var written: Set<BSONValue> = []
     /// By dotted path, the values with which a field is compared. A field that is only read has none.
     private var constants: [String: [BSONValue]] = [:]
 
-    init(_ commands: [BSONDocument]) {
+    package init(_ commands: [BSONDocument]) {
         for command in commands.reversed() {
             guard let collection = command.firstValue?.string else { continue }
             add(collection)
@@ -20,7 +20,7 @@ struct AnswerOutline {
     }
 
     /// Nil if the answer does not read the field. After a `$lookup`, it names the field with a prefix.
-    func constants(of field: String) -> [BSONValue]? {
+    package func constants(of field: String) -> [BSONValue]? {
         let names = constants.keys.filter { $0 == field || $0.hasSuffix("." + field) }.sorted()
         return names.isEmpty ? nil : names.flatMap { constants[$0] ?? [] }
     }
@@ -84,7 +84,7 @@ struct AnswerOutline {
 
 extension BSONValue {
     /// The values at any depth that are neither documents nor arrays.
-    var scalars: [BSONValue] { (array ?? document?.values)?.flatMap(\.scalars) ?? [self] }
+    package var scalars: [BSONValue] { (array ?? document?.values)?.flatMap(\.scalars) ?? [self] }
 
     /// `total` for the expression `"$total"`.
     fileprivate var fieldPath: String? { string.flatMap { $0.hasPrefix("$") ? String($0.dropFirst()) : nil } }

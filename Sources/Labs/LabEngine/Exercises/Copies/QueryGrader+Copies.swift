@@ -1,6 +1,6 @@
 import BSON
 import LabFormat
-import LabShell
+package import LabShell
 import ShardCluster
 import SimKernel
 
@@ -32,7 +32,7 @@ extension QueryGrader {
     }
 
     /// The graders of the sets that count.
-    var fairCopies: [QueryGrader] { copySets.compactMap { try? after($0.code) }.filter(isFair(copies:)) }
+    package var fairCopies: [QueryGrader] { copySets.compactMap { try? after($0.code) }.filter(isFair(copies:)) }
 
     /// The data on which the code fails. Most code passes, so fairness is tested last.
     ///
@@ -55,7 +55,7 @@ extension QueryGrader {
     private func isFair(copies other: QueryGrader) -> Bool { !matches(other.expected) && isFair(other) }
 
     /// Whether the answers agree on changed data, in any storage order and however ties are broken.
-    func isFair(_ other: QueryGrader) -> Bool {
+    package func isFair(_ other: QueryGrader) -> Bool {
         guard other.expected.error == nil,
             exercise.answers.dropFirst().allSatisfy({ other.matches(other.run($0.code, isAuthors: true)) })
         else { return false }
@@ -75,7 +75,7 @@ extension QueryGrader {
     private static let maxSortKeys: Int = 3
 
     /// Whether the answer passes if its commands are changed.
-    func passesAnswer(rewrite: @escaping QueryTrace.Rewrite) -> Bool {
+    package func passesAnswer(rewrite: @escaping QueryTrace.Rewrite) -> Bool {
         matches(run(exercise.answer, isAuthors: true, rewrite: rewrite))
     }
 

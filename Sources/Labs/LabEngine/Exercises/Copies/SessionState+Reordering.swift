@@ -10,7 +10,7 @@ extension SessionState {
     /// Stores each collection's documents again: reversed, and then shuffled this many times.
     ///
     /// A collection stays as it is if it is large, or refuses a write.
-    mutating func reorderDocuments(shuffles: Int, in collections: [String]? = nil) {
+    package mutating func reorderDocuments(shuffles: Int, in collections: [String]? = nil) {
         for name in CollectionContents.names(in: sandbox.cluster) where collections?.contains(name.collection) ?? true {
             let contents = CollectionContents(name, in: sandbox.cluster)
             guard let stored = contents.documents(max: Self.maxReorderedDocuments), stored.count > 1 else { continue }

@@ -1,21 +1,21 @@
-import BSON
+package import BSON
 import LabSandbox
 import ShardCluster
-import SimKernel
+package import SimKernel
 
 /// A collection that an answer uses, from whose documents variants are made.
-struct SourceCollection {
-    let name: String
-    let documents: [BSONDocument]
+package struct SourceCollection {
+    package let name: String
+    package let documents: [BSONDocument]
     /// False if a `$lookup` joins on a unique field, or the filter selects by a unique number. Right code may rely on such
     /// a key.
-    let allowsCopies: Bool
+    package let allowsCopies: Bool
     /// The paths of the text fields whose values all differ.
-    let uniqueText: [[String]]
+    package let uniqueText: [[String]]
     /// The first filter that the answer applies to it.
-    let filter: BSONValue
+    package let filter: BSONValue
     /// The documents that the answer changes, or that are most like its result.
-    private(set) var relevant: [BSONDocument] = []
+    package private(set) var relevant: [BSONDocument] = []
     /// By field, the highest value of `_id` and of unique numbers with a name such as `studentId`.
     private let highestIDs: [String: Int64]
 
@@ -23,7 +23,7 @@ struct SourceCollection {
     private static let relevantShare: Double = 0.7
 
     /// Large collections are left out, because testing a variant stores their documents again.
-    static func all(for grader: QueryGrader, outline: AnswerOutline) -> [SourceCollection] {
+    package static func all(for grader: QueryGrader, outline: AnswerOutline) -> [SourceCollection] {
         outline.collections.compactMap { name in
             let contents = CollectionContents(
                 Namespace(grader.state.database, name), in: grader.state.sandbox.cluster)
@@ -61,20 +61,20 @@ struct SourceCollection {
     }
 
     /// The fields that tell its documents apart with every seed, which a generated id does not.
-    var identifiers: [String] { highestIDs.keys.sorted() + uniqueText.filter { $0.count == 1 }.map { $0[0] } }
+    package var identifiers: [String] { highestIDs.keys.sorted() + uniqueText.filter { $0.count == 1 }.map { $0[0] } }
 
     /// The documents that the answer's filter selects in some state.
-    func selected(in state: SessionState) -> [BSONDocument] {
+    package func selected(in state: SessionState) -> [BSONDocument] {
         state.rows(of: ["find": .string(name), "filter": filter]).compactMap(\.document)
     }
 
-    func pick(using generator: inout Generator) -> BSONDocument {
+    package func pick(using generator: inout Generator) -> BSONDocument {
         let isRelevant = !relevant.isEmpty && generator.unit() < Self.relevantShare
         return generator.pick(from: isRelevant ? relevant : documents)
     }
 
     /// The document with a new `_id`, and a suffix on its unique text. Copies with different numbers differ in both.
-    func copy(of document: BSONDocument, number: Int) -> BSONDocument {
+    package func copy(of document: BSONDocument, number: Int) -> BSONDocument {
         var copy = withNewID(document, number: number)
         for path in uniqueText where path != ["_id"] {
             guard let text = document.value(at: path)?.string else { continue }
@@ -84,7 +84,7 @@ struct SourceCollection {
     }
 
     /// Unless `_id` is a number or a text, the insert generates one.
-    func withNewID(_ document: BSONDocument, number: Int) -> BSONDocument {
+    package func withNewID(_ document: BSONDocument, number: Int) -> BSONDocument {
         var result = document
         for (key, highest) in highestIDs where document[key]?.int64 != nil {
             result = result.setting(key, .integer(highest &+ Int64(number)))
@@ -127,5 +127,7 @@ extension BSONDocument {
 
 extension Generator {
     /// - Parameter elements: At least one.
-    mutating func pick<Element>(from elements: [Element]) -> Element { elements[Int(below(UInt64(elements.count)))] }
+    package mutating func pick<Element>(from elements: [Element]) -> Element {
+        elements[Int(below(UInt64(elements.count)))]
+    }
 }

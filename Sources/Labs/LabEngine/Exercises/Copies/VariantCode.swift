@@ -1,26 +1,26 @@
-import BSON
+package import BSON
 import LabShell
 
 /// Writes changes of a collection as the code of a variant.
-struct VariantCode {
+package struct VariantCode {
     private let receiver: String
     private let identifiers: [String]
 
-    init(collection: String, identifiers: [String] = []) {
+    package init(collection: String, identifiers: [String] = []) {
         self.identifiers = identifiers
         let isPlain = collection.allSatisfy { $0.isASCII && $0.isLetter }
         receiver = isPlain ? "db.\(collection)" : "db.getCollection(\(ShellLiteral.text(.string(collection))))"
     }
 
-    func insert(_ documents: [BSONDocument]) -> String {
+    package func insert(_ documents: [BSONDocument]) -> String {
         documents.count == 1
             ? call("insertOne", with: documents)
             : "\(receiver).insertMany(\(ShellLiteral.text(.array(documents.map(BSONValue.document)))))"
     }
 
-    func delete(_ document: BSONDocument) -> String { call("deleteOne", with: [filter(for: document)]) }
+    package func delete(_ document: BSONDocument) -> String { call("deleteOne", with: [filter(for: document)]) }
 
-    func update(_ old: BSONDocument, to new: BSONDocument) -> String {
+    package func update(_ old: BSONDocument, to new: BSONDocument) -> String {
         let changed = BSONDocument(new.filter { old[$0.key] != $0.value }.map { ($0.key, $0.value) })
         let removed = BSONDocument(old.keys.filter { !new.contains($0) }.map { ($0, "") })
         let operators = [("$set", changed), ("$unset", removed)].filter { !$1.isEmpty }
