@@ -28,6 +28,8 @@ import Testing
         ("db.orders.aggregate([{ $group: { status: '$status' } }])", "into _id"),
         ("db.orders.aggregate([{ $match: {}, $limit: 1 }])", "its own braces"),
         ("db.orders.aggregate([{ $having: {} }])", "after $group"),
+        ("db.orders.aggregate([{ $group: { _id: null, n: { $count: 1 } } }])", "{ $sum: 1 }"),
+        ("db.orders.find({ $match: { total: 60 } })", "$match is a stage"),
         ("if (total >= 60) db.orders.find()", nil), ("db.orders.find({ a: 1 b: 2 })", nil), ("desc", nil),
         ("update({ from: a b })", nil),
     ]

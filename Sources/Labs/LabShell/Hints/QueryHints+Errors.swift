@@ -1,3 +1,4 @@
+import QueryLanguage
 import ShellSyntax
 
 extension ShellError {
@@ -22,7 +23,9 @@ extension ShellError {
 
 extension QueryHints {
     fileprivate func hint(for error: ShellError) -> String? {
-        if let code = error.code { return hint(forCode: code, message: error.message) }
+        if let code = error.code {
+            return QueryRejection(code: code, message: error.message).flatMap(hint(for:)) ?? hint(forCode: code)
+        }
         if error.name == "SyntaxError", let statement { return statement }
         // Other JavaScript uses the same words and operators.
         guard words.contains("db"), let index = tokens.firstIndex(where: { $0.span.start == error.span?.start })
@@ -74,20 +77,27 @@ extension QueryHints {
         return SQLHints.comparison(self[index] + (self[index + 1] == ">" ? ">" : ""), of: self[field])
     }
 
-    private func hint(forCode code: Int32, message: String) -> String? {
-        // The operator or stage that the server has rejected.
-        let name = String(message.drop { $0 != "$" }.prefix { !" ':,".contains($0) }.trimmingPrefix("$"))
-            .split(separator: ".").joined(separator: ".").abridged(maxBytes: 100)
+    private func hint(for rejection: QueryRejection) -> String? {
+        switch rejection {
+        case .topLevelOperator(let name): hint(forTopLevelOperator: name.abridged(maxBytes: 100))
+        case .fieldOperator(let name), .stage(let name): SQLHints.equivalent(of: String(name.dropFirst()))
+        case .argumentOfCount: "To count a group's documents, write { $sum: 1 }."
+        }
+    }
+
+    private func hint(forTopLevelOperator name: String) -> String? {
+        guard name != "$not" else { return nil }
+        if SQLHints.operators.values.contains(name) || ["$in", "$nin", "$eq", "$regex", "$exists"].contains(name) {
+            return "The field comes first, and then the operator: { FIELD: { \(name): VALUE } }."
+        }
+        if ["$match", "$group", "$sort", "$limit", "$project", "$lookup", "$unwind"].contains(name) {
+            return "\(name) is a stage, not a condition. List stages as in aggregate([{ \(name): ... }])."
+        }
+        return "A filter names a field without a dollar sign: \"\(name.dropFirst())\"."
+    }
+
+    private func hint(forCode code: Int32) -> String? {
         switch code {
-        case 2 where message.hasPrefix("unknown top level operator") && name != "not":
-            if SQLHints.operators.values.contains("$" + name) || ["in", "nin", "eq", "regex", "exists"].contains(name) {
-                return "The field comes first, and then the operator: { FIELD: { $\(name): VALUE } }."
-            }
-            if ["match", "group", "sort", "limit", "project", "lookup", "unwind"].contains(name) {
-                return "$\(name) is a stage, not a condition. List stages as in aggregate([{ $\(name): ... }])."
-            }
-            return "A filter names a field without a dollar sign: \"\(name)\"."
-        case 2 where message.hasPrefix("unknown operator"), 40324: return SQLHints.equivalent(of: name)
         case 16410:
             let key = keys.first {
                 ["localField", "foreignField", "as"].contains(self[$0]) && self[$0 + 2].hasPrefix("$")
@@ -105,7 +115,7 @@ extension QueryHints {
             return "List either the fields to keep, with 1, or those to drop, with 0. Only _id may differ."
         case 15974, 15975: return SQLHints.equivalent(of: "desc")
         case 40323: return "Each stage needs its own braces: [{ $match: ... }, { $group: ... }]."
-        default: return message.hasPrefix("$count takes no") ? "To count a group's documents, write { $sum: 1 }." : nil
+        default: return nil
         }
     }
 }

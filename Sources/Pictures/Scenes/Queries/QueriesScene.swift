@@ -139,14 +139,12 @@ extension QueriesSnapshot.Query {
         return "\(Self.text(isSamplingError ? returned : documents)) to return \(Self.text(returned))"
     }
     var indexText: String { plan.indexes.isEmpty ? "no index used" : listed(plan.indexes) }
-    var stageText: String { String(plan.summary.prefix { $0 != " " }) + (plan.sortsInMemory ? ", SORT" : "") }
+    var stageText: String { plan.stage + (plan.sortsInMemory ? ", SORT" : "") }
 
     /// If the name is too long, the fields without their directions, because the middle of a name can be what matters.
     func indexText(fitting width: Double) -> String {
         guard plan.indexes.count == 1, TextStyle.small.width(of: indexText) > width else { return indexText }
-        // The summary is like "IXSCAN { status: 1, placed: -1 }".
-        let fields = plan.summary.split(separator: " ").filter { $0.hasSuffix(":") }.map { $0.dropLast() }
-        return fields.isEmpty ? indexText : fields.joined(separator: ", ")
+        return plan.indexFields.joined(separator: ", ")
     }
 
     var commands: [SceneCommand] {

@@ -57,10 +57,7 @@ struct MatchParser {
             }
             return .expression(try .sample(rate: value))
         case "$where", "$text": throw .unavailable(name)
-        default:
-            throw .badValue(
-                "unknown top level operator: \(name). If you have a field name that starts with a '$' symbol, "
-                    + "consider using $getField or $setField.")
+        default: throw QueryRejection.topLevelOperator(name).error
         }
     }
 
@@ -135,7 +132,7 @@ struct MatchParser {
         case "$bitsAnySet": return [.bits(try BitTest(name, .anySet, operand))]
         case "$bitsAnyClear": return [.bits(try BitTest(name, .anyClear, operand))]
         case "$geoIntersects", "$geoNear", "$geoWithin", "$near", "$nearSphere", "$within": throw .unavailable(name)
-        default: throw .badValue("unknown operator: \(name)")
+        default: throw QueryRejection.fieldOperator(name).error
         }
     }
 }
@@ -185,7 +182,7 @@ extension MatchParser {
         case .document(let document):
             guard !document.isEmpty else { throw .badValue("$not cannot be empty") }
             guard Self.isOperators(document) else {
-                throw .badValue("unknown operator: \(document.first?.key ?? "")")
+                throw QueryRejection.fieldOperator(document.first?.key ?? "").error
             }
             return .not(try predicates(document))
         default:

@@ -13,7 +13,11 @@ package struct QueryProfile: Sendable {
     package struct Plan: Sendable, Hashable {
         /// The server's `planSummary`.
         package var summary = "EOF"
+        /// The first stage that the summary names.
+        package var stage: String = "EOF"
         package var indexes: [String] = []
+        /// The fields of the first index that the plan reads.
+        package var indexFields: [String] = []
         package var sortsInMemory = false
     }
 
@@ -88,7 +92,11 @@ package struct QueryProfile: Sendable {
 
 extension QueryProfile.Plan {
     init(_ stage: PlanStage) {
-        self.init(summary: stage.summary, indexes: stage.indexNames, sortsInMemory: stage.contains("SORT"))
+        let leaves = stage.leaves
+        self.init(
+            summary: stage.summary, stage: leaves.map(\.name).min() ?? stage.name, indexes: stage.indexNames,
+            indexFields: leaves.compactMap(\.ownScan).first?.index.key.map(\.key) ?? [],
+            sortsInMemory: stage.contains("SORT"))
     }
 }
 

@@ -57,7 +57,7 @@ package struct Accumulator: Sendable {
         switch function {
         case "$count":
             guard operand.document?.isEmpty == true else {
-                throw .typeMismatch("$count takes no arguments, i.e. $count:{}")
+                throw QueryRejection.argumentOfCount.error
             }
             return (.count, .constant(nil))
         case "$firstN", "$lastN", "$minN", "$maxN":

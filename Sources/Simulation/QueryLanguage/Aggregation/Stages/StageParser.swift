@@ -43,7 +43,7 @@ enum StageParser {
         case "$listSearchIndexes", "$search", "$searchBeta", "$searchMeta", "$vectorSearch": throw .searchNotEnabled
         case "$mergeCursors", "$queue", "$setMetadata", "$setVariableFromSubPipeline":
             throw .location(5_491_300, "\(name)' is not allowed in user requests")
-        default: throw .location(40324, "Unrecognized pipeline stage name: '\(name)'")
+        default: throw QueryRejection.stage(name).error
         }
     }
 
