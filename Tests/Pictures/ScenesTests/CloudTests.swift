@@ -53,6 +53,17 @@ import Testing
         try expectGolden(scene, "cloud-refused")
     }
 
+    @Test(arguments: [("3", true), ("majority", false)])
+    func aScriptThatWaitsForAStoppedMemberIsBlocked(w: String, isBlocked: Bool) throws {
+        var playground = try playground()
+        try playground.run(#"faults.kill(cluster.members("shard-01").find(m => m.stateStr == "SECONDARY").host)"#)
+        let start = startInserter(password: "correct-horse")
+        try playground.run(
+            start.replacing("mongoURIWithOptions", with: "mongoURIWithOptions + '&w=\(w)'") + "; wait('3s')")
+        let texts = RenderedScene(playground.scene(ReplicasScene.self)).texts.map(\.text)
+        #expect(texts.contains("Writes block") == isBlocked)
+    }
+
     @Test func aWrongPasswordStopsAtTheLogin() throws {
         var playground = try playground()
         try playground.run(startInserter(password: "wrong"))

@@ -101,6 +101,7 @@ extension Platform {
         var client = ReplicaClient(name: script.properties.namespace.collection, kind: .script)
         client.writes = Double(Inserter.group.lowerBound + Inserter.group.upperBound) / 2 / Inserter.pause.inSeconds
         client.setting = script.properties.connection.retriesWrites ? "driver retries" : "no retries"
+        client.acknowledgement = script.properties.connection.acknowledgement
         client.targets = primary
         let isBlocked = if case .waiting = script.phase { (now - script.sent).inSeconds >= 1 } else { false }
         client.status = script.isFailing ? .failing : primary.isEmpty || isBlocked ? .waiting : .served

@@ -57,7 +57,7 @@ package struct ReplicaClient: Sendable, Equatable {
     package var writes = 0.0
     /// What it asks for, such as "w: 1" or "nearest".
     package var setting = ""
-    /// The `w` of its writes, such as "1" or "majority"; nil unless it is a probe that mostly writes.
+    /// The `w` of its writes, such as "1" or "majority"; nil unless a script names it or a probe mostly writes.
     package var acknowledgement: String?
     /// Nil unless it mostly reads, and names a read concern.
     package var readConcern: String?
