@@ -65,12 +65,13 @@ package enum Figure {
         return Int64(number * unit)
     }
 
-    /// Cents are shown below $100, unless there are none: `$2`, `$0.50`, `$1,460`, `$17.5 k`.
+    /// Cents are shown below $100, unless there are none: `$2`, `$0.50`, `$0.096`, `$1,460`, `$17.5 k`.
     package static func dollars(_ amount: Double) -> String {
         switch abs(amount) {
         case 10_000...: "$" + compact(amount)
         case 100...: "$" + grouped(amount.rounded())
-        default: dollars(digits: decimal(amount))
+        case 0.1...: dollars(digits: decimal(amount))
+        default: dollars(digits: decimal(amount, places: 3))
         }
     }
 

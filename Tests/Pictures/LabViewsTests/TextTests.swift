@@ -67,7 +67,9 @@ import Wording
         #expect(ticks.map { Figure.bytes(Int64($0)) } == ["0 B", "512 MB", "1 GB", "1.5 GB"])
     }
 
-    @Test(arguments: [(2.0, "$2"), (0.5, "$0.50"), (12.344, "$12.34"), (1_459.6, "$1,460"), (17_520, "$17.5 k")])
+    @Test(arguments: [
+        (2.0, "$2"), (0.5, "$0.50"), (0.096, "$0.096"), (12.344, "$12.34"), (1_459.6, "$1,460"), (17_520, "$17.5 k"),
+    ])
     func dollarsHaveCentsBelowOneHundred(amount: Double, text: String) {
         #expect(Figure.dollars(amount) == text)
     }
