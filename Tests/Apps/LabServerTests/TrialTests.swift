@@ -157,6 +157,18 @@ struct TrialTests {
         #expect(page.contains("data-scene=\"\(scene)\""))
     }
 
+    @Test("A trial can show the chart that it has created")
+    func chart() async throws {
+        let test = """
+            testTrials({ title: "Once", scene: "chart", run: () => {
+              save(7); charts.create({ title: "Codes", source: "test.parcels", x: "code", y: "code" }) } })
+            """
+        let page = try await run(Self.starter, on: Site(text: Self.lab(test: test))).body
+        #expect(page.contains("data-scene=\"chart\""))
+        #expect(page.contains(">Values<"))
+        #expect(!page.contains("charts.get needs"))
+    }
+
     @Test("An exam shows marks only for the run that was checked", arguments: [trials, race, design])
     func exam(test: String) throws {
         var session = try session(Self.lab(test: test), scoring: .deferred)

@@ -22,7 +22,7 @@ package struct ChartScene: Scene {
 
     package init(_ sandbox: Sandbox, focus: Focus) {
         let charts = SandboxCharts(sandbox)
-        let title = focus.names.first ?? ""
+        let title = focus.names.first ?? charts.built.last ?? ""
         data = charts.chart(title) ?? ChartData(title: title, lines: [])
         problem = data.isEmpty ? charts.problem(ofChart: title) : nil
         guard data.axis == .time, let start = data.lines.compactMap(\.points.first?.x).min(),

@@ -21,7 +21,7 @@ private let trialOptions: [MethodOption] = [
         "goals", .other("a document of { label, atLeast or atMost, unit, marks, problem }"), "Limits for the figures."),
     MethodOption("setup", .other("a function"), "Prepares the copy, and is not drawn."),
     MethodOption("when", .other("a function"), "The picture stops when this is first true."),
-    MethodOption("scene", .text, "Replaces the step's scene."),
+    MethodOption("scene", .text, "Replaces the step's scene. \"chart\" shows the last chart that was created."),
     MethodOption("parts", .texts, "Replace the step's parts."),
 ]
 
