@@ -46,6 +46,21 @@ import Testing
         #expect(playground.scene(ShardsScene.self).caption.hasPrefix("All new keys belong to") == isSaid)
     }
 
+    @Test func manySmallChunksDoNotLookLikeMuchData() throws {
+        var playground = try shop(shards: 2)
+        try playground.run(
+            """
+            sh.stopBalancer(); db.getSiblingDB("shop").orders.insertMany(Array.from({ length: 990 }, (_, n) => ({ n })))
+            const other = cluster.shards().find(s => s.name != cluster.chunks("shop.orders")[0].shard).name
+            sh.moveRange("shop.orders", other, { n: 30 })
+            for (let n = 1; n < 30; n++) sh.splitAt("shop.orders", { n })
+            """)
+        let svg = RenderedScene(playground.scene(ShardsScene.self)).markup.source
+        let chunks = svg.matches(of: /-r" class="solid k\d" x="([\d.]+)"/).compactMap { Double($0.1) }
+        try #require(chunks.count == 31)
+        #expect(try #require(chunks.max()) - #require(chunks.min()) < 40)
+    }
+
     @Test func aDrainStallsAtAJumboRange() throws {
         var playground = try shop(shards: 2)
         try playground.run(

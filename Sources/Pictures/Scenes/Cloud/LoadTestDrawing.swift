@@ -149,11 +149,12 @@ struct LoadTestDrawing {
             canvas.textIfFree(Figure.percent(min(busy, 1)), at: centre, .small, .text, anchor: .middle)
         }
         let most = canvas.extent(of: .nodeSize, needed: Double(run.shards.map(\.bytes).max() ?? 0))
-        let bar = Rect(lane.maxX + 14, lane.maxY - 7, 154 * Double(shard.bytes) / max(most, 1), 6)
+        let height = lane.height < 22 ? 3.0 : 6.0
+        let bar = Rect(lane.maxX + 14, lane.maxY - 1 - height, 154 * Double(shard.bytes) / max(most, 1), height)
         canvas.rect(bar, .solid, ink, radius: 2, key: "data")
         canvas.text(
-            "\(Figure.bytes(shard.bytes)), \(counted(Int(shard.chunks), "chunk"))", at: Point(bar.x, bar.y - 9), .small,
-            maxWidth: 154, key: "size")
+            "\(Figure.bytes(shard.bytes)), \(counted(Int(shard.chunks), "chunk"))",
+            at: Point(bar.x, bar.y - 3 - height), .small, maxWidth: 154, key: "size")
     }
 
     /// The means of 120 equal periods of the axis.

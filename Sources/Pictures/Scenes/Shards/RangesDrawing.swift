@@ -108,7 +108,11 @@ struct RangesDrawing {
             return max(0, Double(axis.segments[index].documents) - new * share)
         }
         let mostChunks = Double(max(1, scene.data.shards.map(\.chunks).max() ?? 1))
-        let minWidth = scene.data.documents == 0 ? min(150, track.width / mostChunks) : 7
+        var minWidth = scene.data.documents == 0 ? min(150, track.width / mostChunks) : 7
+        if scene.data.documents > 0, axis.segments.count > Self.maxMenus {
+            // Otherwise many small chunks would make a shard look fuller than one with a few large ones.
+            minWidth = min(minWidth, track.width / 10 / Double(max(indexes.count, 1)))
+        }
         let widths = old.map { max(minWidth, $0 / scale * track.width) }
         let squeeze = min(1, track.width * (1 - new / scale) / max(widths.reduce(0, +), 1))
         var left = track.x
