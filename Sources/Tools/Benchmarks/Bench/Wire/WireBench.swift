@@ -25,6 +25,8 @@ private struct WireFigures: Decodable {
         let perSecond: Double
         /// The rate if the server took no time: operations per second of the client's own CPU time.
         let clientLimit: Double
+        /// The CPU time of all server processes for one call.
+        let serverSeconds: Double
     }
 
     struct Server: Decodable {
@@ -57,7 +59,9 @@ private struct WireFigures: Decodable {
                 peers: peers(real?.memory)),
             rate("wire-insert", "insert_many", "documents in batches of 1,000, hashed shard key"),
             rate("wire-find", "find_one", "by shard key"),
+            cpuTime("wire-find-cpu", "find_one"),
             rate("wire-update", "update_one", "by shard key"),
+            cpuTime("wire-update-cpu", "update_one"),
             .time(
                 "wire-restore", seconds: restore, wanted: 0.001,
                 conditions: conditions("restoring those documents after a write, round trip included")),
@@ -72,6 +76,13 @@ private struct WireFigures: Decodable {
             name, perSecond: own.perSecond, wanted: other.map { min($0 * 2, own.clientLimit * 0.9) },
             conditions: conditions("\(method), \(detail)"),
             peers: peers(other) + [BenchResult.Peer(name: "the client's CPU time alone", value: own.clientLimit)])
+    }
+
+    private func cpuTime(_ name: String, _ method: String) -> BenchResult? {
+        guard let own = sandbox.rates[method] else { return nil }
+        return .time(
+            name, seconds: own.serverSeconds, conditions: conditions("the server's CPU time for one \(method)"),
+            peers: peers(real?.rates[method]?.serverSeconds))
     }
 
     private func peers(_ value: Double?) -> [BenchResult.Peer] {

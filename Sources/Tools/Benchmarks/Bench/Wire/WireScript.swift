@@ -69,17 +69,22 @@ enum WireScript {
             with open(f"/proc/{process.pid}/smaps_rollup") as file:
                 return int(re.search(r"\nPss:\s+(\d+)", file.read())[1]) * 1024
 
-        def rate(operation, calls, size=1):
-            rounds = []
+        def cpu_time(process):
+            # This is the clock id that clock_getcpuclockid(3) returns, which Python lacks.
+            return time.clock_gettime(~process.pid << 3 | 2)
+
+        def rate(processes, operation, calls, size=1):
+            rounds, server = [], sum(map(cpu_time, processes))
             for first in range(0, 5 * calls, calls):
                 wall, cpu = time.perf_counter(), time.process_time()
                 for number in range(first, first + calls):
                     operation(number)
                 rounds.append((time.perf_counter() - wall, time.process_time() - cpu))
             wall, cpu = sorted(rounds)[2]
-            return {"perSecond": calls * size / wall, "clientLimit": calls * size / cpu}
+            server = (sum(map(cpu_time, processes)) - server) / (5 * calls)
+            return {"perSecond": calls * size / wall, "clientLimit": calls * size / cpu, "serverSeconds": server}
 
-        def rates(client):
+        def rates(client, processes):
             client.admin.command("shardCollection", "bench.items", key={"key": "hashed"})
             items = client.bench.items
             batches = [[{"key": 1000 * batch + n, "pad": "x" * 100} for n in range(1000)] for batch in range(50)]
@@ -88,9 +93,9 @@ enum WireScript {
             def update(number):
                 assert items.update_one({"key": number * 7919 % 50000}, {"$inc": {"count": 1}}).modified_count == 1
             return {
-                "insert_many": rate(lambda number: items.insert_many(batches[number]), 10, 1000),
-                "find_one": rate(find, 1000),
-                "update_one": rate(update, 500),
+                "insert_many": rate(processes, lambda number: items.insert_many(batches[number]), 10, 1000),
+                "find_one": rate(processes, find, 1000),
+                "update_one": rate(processes, update, 500),
             }
 
         def restore(client):
@@ -112,7 +117,8 @@ enum WireScript {
                 starts.setdefault(name, []).append(time.perf_counter() - began)
                 if len(starts[name]) == RUNS:
                     size = sum(map(memory, processes))
-                    figures[name] = {"start": statistics.median(starts[name]), "memory": size, "rates": rates(client)}
+                    figures[name] = {"start": statistics.median(starts[name]), "memory": size}
+                    figures[name]["rates"] = rates(client, processes)
                     figures[extra] = afterwards(client)
 
         RUNS = 3
