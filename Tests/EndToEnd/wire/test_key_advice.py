@@ -176,6 +176,13 @@ def test_indexes(program, export, queries, indexes):
     assert [" ".join("-" * (sign < 0) + name for name, sign in index["key"].items()) for index in found] == indexes
 
 
+def test_proposes_an_index_that_only_a_large_tenant_needs(program, export):
+    options = ["--key=tenant", "--unique=tenant,number", f"--query={TENANT}"]
+    (index,) = program.json("keys", export(), *options)["indexes"]
+    assert index["key"] == {"tenant": 1, "created": -1}
+    assert index["queries"][0]["examined"] == 20
+
+
 @pytest.mark.slow
 def test_the_shell_agrees(program, export):
     expected = program.json("keys", export(), "--query", TENANT, "--query", TENANT, "--size", "9GiB", "--shards", 6)

@@ -164,7 +164,7 @@ package struct KeysText {
             var indexes = TextTable(Self.indexHeadings.map { TextTable.Column($0, isWhole: true) })
             for row in indexRows { indexes.append(row) }
             parts.append(
-                [surface.paint("Indexes, tried on the file with typical values", .bold)] + indexes.lines(on: surface))
+                [surface.paint("Indexes, tried on the file", .bold)] + indexes.lines(on: surface))
         }
         parts.append(commands(on: surface))
         let ending = [

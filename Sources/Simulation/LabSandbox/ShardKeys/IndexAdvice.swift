@@ -5,7 +5,7 @@ import SimKernel
 
 /// Indexes for the queries, tried on an unsharded copy of the sample.
 package struct IndexAdvice: Sendable {
-    /// One query with typical values.
+    /// One query with typical values, or with the most frequent one if only that needs an index.
     package struct Trial: Sendable {
         /// Such as `.find({ a: 1 }).limit(5)`.
         package let calls: String
@@ -21,18 +21,22 @@ package struct IndexAdvice: Sendable {
     /// An index that fetches more of what a scan examines is hardly faster.
     private static let maxExaminedShare: Double = 0.75
 
-    init(for finds: [SampleFind], on sample: KeySample) throws(CommandError) {
-        guard !finds.isEmpty else { return }
+    init(for queries: [SampleQuery], on sample: KeySample) throws(CommandError) {
+        guard !queries.isEmpty else { return }
+        var finds = queries.map(\.example)
         let collection = try TrialCollection(sample.documents).adding(sample.options.uniqueKeys)
-        for find in finds {
-            let examined = try collection.examined(by: find)
-            trials.append(Trial(calls: find.calls, examinedWithout: examined, examined: examined))
-        }
+        trials = try finds.map(collection.trial)
         let candidates = try finds.map(IndexCandidate.all)
         let uses = Dictionary(candidates.joined().flatMap(\.equalities).map { ($0, 1) }, uniquingKeysWith: +)
         let wanted = candidates.map { $0.map { $0.key(on: sample, uses: uses) } }
         for query in finds.indices where !wanted[query].contains(where: \.isEmpty) {
             try attempt(wanted[query], for: query, finds[query], on: collection)
+            // A typical value may have too few documents in a sample to show what an index saves.
+            guard trials[query].indexes.isEmpty, let frequent = try queries[query].frequentExample() else { continue }
+            let typical = trials[query]
+            trials[query] = try collection.trial(of: frequent)
+            try attempt(wanted[query], for: query, frequent, on: collection)
+            if trials[query].indexes.isEmpty { trials[query] = typical } else { finds[query] = frequent }
         }
         // An index that is a prefix of another is replaced by it.
         let longestFirst = indexes.sorted { $0.count > $1.count }
@@ -92,6 +96,11 @@ private struct TrialCollection {
             if (try? copy.run(["createIndexes": "sample", "indexes": [index]])) != nil { copy.indexes.append(key) }
         }
         return copy
+    }
+
+    func trial(of find: SampleFind) throws(CommandError) -> IndexAdvice.Trial {
+        let count = try examined(by: find)
+        return IndexAdvice.Trial(calls: find.calls, examinedWithout: count, examined: count)
     }
 
     func examined(by find: SampleFind) throws(CommandError) -> Int {

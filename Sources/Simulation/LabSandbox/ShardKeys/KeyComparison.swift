@@ -94,7 +94,7 @@ package struct KeyComparison: Sendable {
         if proposes, queries.isEmpty { sample.noteFrequentValues() }
         let rest = try proposed.filter { !options.keys.contains($0) }.map(report)
         keys = try options.keys.map(report) + rest.sorted { $0.isPreferred(to: $1) }
-        advice = try IndexAdvice(for: queries.map(\.example), on: sample)
+        advice = try IndexAdvice(for: queries, on: sample)
         self.options = options
         self.documents = documents.count
         order = sample.order?.field

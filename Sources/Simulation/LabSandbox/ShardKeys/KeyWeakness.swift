@@ -91,7 +91,7 @@ extension KeyReport {
                 if query.kind == .all {
                     "it does not limit \(first.name) to " + (first.hashed ? "single values" : "a value or a range")
                 } else if let share = query.severalShardsShare {
-                    "at this size it needs several chunks for \(Figure.percent(share)) of the documents"
+                    "at this size \(Figure.percent(share)) of the documents have a value that spans several chunks"
                 } else {
                     "it typically needs \(Figure.percent(query.typical)) of the chunks"
                 }

@@ -80,14 +80,7 @@ struct SampleQuery {
 
     func routing(in chunks: SampleChunks, bounds: [KeyBound]) throws(CommandError) -> QueryRouting {
         let source = sources.first { $0.name == chunks.pattern.fields[0].name } ?? sources.first
-        var frequent = usable
-        if let ranking = source?.ranged {
-            // Null sorts first, and may stand for documents that lack the field.
-            let ranks = (0..<ranking.count).dropFirst(newest(0, in: ranking) == nil ? 1 : 0)
-            frequent =
-                ranks.max { ranking.frequency($0) < ranking.frequency($1) }.flatMap { newest($0, in: ranking) }
-                ?? usable
-        }
+        let frequent = frequentPosition(of: source)
         func route(at position: Int) throws(CommandError) -> Route {
             self.route(try Matcher(find(at: position).filter), in: chunks, bounds: bounds)
         }
@@ -111,6 +104,19 @@ struct SampleQuery {
             frequentValue: source.map { "\($0.name) \($0.values[frequent].excerpt)" }, shards: asked,
             shardsForLargest: Int(shards(for: busiest).rounded()), severalShardsShare: severalShardsShare,
             isScattered: typical.kind == .all || asksMost)
+    }
+
+    /// The query with the most frequent value of its first field; nil if it has only fixed values.
+    func frequentExample() throws(CommandError) -> SampleFind? {
+        sources.isEmpty ? nil : try find(at: frequentPosition(of: sources.first))
+    }
+
+    /// A document with the most frequent value.
+    private func frequentPosition(of source: SampleColumn?) -> Int {
+        guard let ranking = source?.ranged else { return usable }
+        // Null sorts first, and may stand for documents that lack the field.
+        let ranks = (0..<ranking.count).dropFirst(newest(0, in: ranking) == nil ? 1 : 0)
+        return ranks.max { ranking.frequency($0) < ranking.frequency($1) }.flatMap { newest($0, in: ranking) } ?? usable
     }
 
     /// Takes a value of median frequency, if possible from a document that also meets the other conditions.

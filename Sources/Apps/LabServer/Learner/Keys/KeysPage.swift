@@ -136,7 +136,7 @@ struct KeysPage: Sendable {
         }
         return """
             <section class="card" id="indexes">
-              <h2>Indexes <span class="dim">tried on the file with typical values</span></h2>
+              <h2>Indexes <span class="dim">tried on the file</span></h2>
               <table><thead><tr>\(headings)</tr></thead><tbody>\(rows)</tbody></table>
             </section>
             """
