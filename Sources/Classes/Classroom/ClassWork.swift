@@ -68,7 +68,7 @@ extension ClassStore {
             + (lab == nil ? "" : " AND attempt.lab = ?2")
         let rows = try progress.read { db in
             let owners: String = db.dialect.isAmong("member.person", people)
-            return try Row.fetchAll(db, sql: "\(query) AND \(owners)", arguments: [classID, lab])
+            return try Row.fetchAll(db, sql: "\(query) AND \(owners) ORDER BY attempt.id", arguments: [classID, lab])
         }
         // Rows are decoded after the transaction, so that inputs can be saved in the meantime.
         var attempts: [MemberAttempt] = []
@@ -80,7 +80,7 @@ extension ClassStore {
                 attempts.append(attempt)
             }
         }
-        return attempts.indices.sorted { attempts[$0].attempt.id < attempts[$1].attempt.id }.map { attempts[$0] }
+        return attempts
     }
 
     /// The drafts of the class's learners without their texts, by attempt, oldest first.

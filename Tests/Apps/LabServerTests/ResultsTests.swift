@@ -165,6 +165,20 @@ struct ResultsTests {
         #expect(!projected.contains("% right"))
     }
 
+    @Test("A part that is first opened in the review was not reached")
+    func review() async throws {
+        let midterm = try await Midterm()
+        let site = midterm.site
+        try await midterm.start()
+        try await site.post("\(midterm.path)/hand-in", [:], as: midterm.learner)
+        TestClock.tick()
+        try await site.post(midterm.room, ["do": "release", "confirmed": "1"])
+        #expect(try await site.get("/labs/own/first", as: midterm.learner).status == 200)
+        let page = try await site.get(site.path("results/\(midterm.exam.id)")).body
+        #expect(page.contains("1 not reached"))
+        #expect(!page.contains("1 unanswered"))
+    }
+
     @Test("After a retake, a question's bar and its list of answers both show the last sitting")
     func retake() async throws {
         let midterm = try await Midterm()

@@ -40,9 +40,13 @@ package struct ClassResults: Sendable {
             let examinees = Set(learners.filter { schedule.examStarts[$0]?[column] != nil })
             let isExam = schedule.exams[column] != nil
             let scope = AttemptScope(classID: schedule.labClass.id, isExam: isExam)
+            let sittings = schedule.exams[column].map(schedule.sittings(of:)) ?? [:]
             for id in schedule.labs(in: column) where schedule.contains(id) {
-                let own = byLab[id, default: []].map { attempts[$0] }.filter {
-                    $0.attempt.header.isGraded && (scope.includes($0.origin) || $0.isAccepted)
+                let own = byLab[id, default: []].map { attempts[$0] }.filter { work in
+                    let isOnlyReviewed =
+                        work.status.inputs == 0 && work.attempt.began > sittings[work.person]?.end ?? .max
+                    return work.attempt.header.isGraded && !isOnlyReviewed
+                        && (scope.includes(work.origin) || work.isAccepted)
                 }
                 guard !own.isEmpty || !examinees.isEmpty || schedule.hasChosen(id) || columns.count == 1,
                     let lab = grader.lab(id)

@@ -74,7 +74,8 @@ package struct LabResults: Sendable {
         let byPerson = Dictionary(grouping: attempts.indices) { attempts[$0].person }
         let logic = attempts.isEmpty ? "" : LabDigest.logic(lab)
         var layouts: [Layout: [Place]] = [:]
-        for (_, indices) in byPerson.sorted(by: { $0.key < $1.key }) {
+        for person in byPerson.keys.sorted() {
+            let indices = byPerson[person, default: []]
             var counting = [Entry?](repeating: nil, count: rows.count)
             for index in isExam ? indices.reversed() : indices {
                 let header = attempts[index].attempt.header
