@@ -133,7 +133,7 @@ final class ParsedFolder: Sendable {
         guard let offered = try? lab(id) else { return nil }
         guard !offered.isUnchangedOnDisk || !offered.texts.origin.isCurrent else { return nil }
         let saved = try? parse(id)
-        guard saved?.texts.hasSameContent(as: offered.texts) != true else { return nil }
+        if let saved, saved.texts.hasSameContent(as: offered.texts) { return nil }
         let lab = offered.edition.lab
         return SavedLab(
             id: id, file: offered.texts.fileInFolder, title: lab.withoutValues(lab.questionFile?.title ?? lab.title),

@@ -42,9 +42,10 @@ struct AnswerLists {
         let progress = "\(shares.count) of \(shares.count + open) graded\(average)"
         let none = target.schedule.isGraded(lab.id) || !hasPoints ? "No answers yet" : "This assignment is not graded"
         let state = hasPoints ? progress : "\(counted(answers.count, "answer")), no points"
+        let edition = question.isRemoved ? " of an earlier edition" : ""
         return """
             <section class="card box written-result">
-              <div><p class="dim">Written answer \(question.id.description)\(question.isRemoved ? " of an earlier edition" : "") \u{B7} \(answers.isEmpty ? none : state)</p>
+              <div><p class="dim">Written answer \(question.id.description)\(edition) \u{B7} \(answers.isEmpty ? none : state)</p>
                 <h2>\(prose.question(question.block?.ask ?? "The lab no longer has this question").lead)</h2></div>
               \(if: !answers.isEmpty && !hidesNames, button)
             </section>
@@ -89,8 +90,9 @@ struct AnswerLists {
         let correct =
             "\(result.rightCount) of \(total) correct \(isFinal ? "at the end" : "on the first try") (\(share))"
         let summary = showsAnswers ? correct : counted(total, "answer")
+        let kind = result.quiz.predict ? "prediction" : "question"
         return """
-            <p class="dim">Step \(result.id.step), \(result.quiz.predict ? "prediction" : "question") \(result.id.number)\(cases) \u{B7} \(total == 0 ? "No answers yet" : summary)</p>
+            <p class="dim">Step \(result.id.step), \(kind) \(result.id.number)\(cases) \u{B7} \(total == 0 ? "No answers yet" : summary)</p>
             <ul class="bars" role="list">\(rows)</ul>
             """
     }

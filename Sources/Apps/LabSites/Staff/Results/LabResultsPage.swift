@@ -68,11 +68,12 @@ struct LabResultsPage {
     }
 
     private var revealButton: Markup {
-        """
-        <form class="buttons" action="\(url: address.results(of: column))">\(Markup.hidden("names", "hidden"))
-          <button name="answers" value="\(showsAnswers ? "hidden" : "shown")">\(showsAnswers ? "Hide" : "Reveal") answers</button>
-        </form>\(address.showNamesButton(leadingTo: address.results(of: column)))
-        """
+        let verb = showsAnswers ? "Hide" : "Reveal"
+        return """
+            <form class="buttons" action="\(url: address.results(of: column))">\(Markup.hidden("names", "hidden"))
+              <button name="answers" value="\(showsAnswers ? "hidden" : "shown")">\(verb) answers</button>
+            </form>\(address.showNamesButton(leadingTo: address.results(of: column)))
+            """
     }
 
     private func downloads(of parts: [LabAnswers]) -> Markup {
@@ -149,10 +150,11 @@ struct LabResultsPage {
             <details\(if: hidesNames, " open")><summary>\(capitalised(listed(topics)))</summary>\(more)\(byCase)</details>
             """
         let minutes = (row.medianSeconds ?? 0) / 60
-        let notes = [row.task.isPrediction ? "prediction" : nil, minutes > 0 ? "median \(minutes) min" : nil]
+        var notes = row.task.isPrediction ? ["prediction"] : []
+        if minutes > 0 { notes.append("median \(minutes) min") }
         return """
             <li><div><b>\(prose.title(row.task.title, allowsLinks: false))</b>
-                <span class="dim">\(notes.compactMap(\.self).joined(separator: ", "))</span>\(mistakes.first)\(if: !topics.isEmpty, details)</div>
+                <span class="dim">\(notes.joined(separator: ", "))</span>\(mistakes.first)\(if: !topics.isEmpty, details)</div>
               \(if: showsAnswers, ResultCharts.bar(row.tally, learners: lab.started))</li>
             """
     }
