@@ -74,4 +74,10 @@ import Testing
         #expect(reply["executionStats"] == nil)
         #expect(reply.value(at: ["shards", "shard-01", "executionStats", "nReturned"])?.int64 == 0)
     }
+
+    @Test func aCollectionOnNoShardKeepsItsPlan() {
+        var harness = AdminHarness()
+        let reply = harness.run(["explain": ["aggregate": "chunks", "pipeline": [], "cursor": [:]]], in: "config")
+        #expect(reply["queryPlanner"] != nil)
+    }
 }

@@ -64,7 +64,7 @@ extension Cluster {
             cluster: self, namespace: name, query: query, shards: shards,
             routerStage: isRouted ? Self.routerStage(query, write, shardCount: shards.count) : nil)
         var reply: BSONDocument
-        if isRouted, request.name == "aggregate" {
+        if isRouted, request.name == "aggregate", !shards.isEmpty {
             reply = try split(request, among: shards.map(\.shard), query.matcher.constants)
             reply.append("shards", .document(report.byShard(executes: executes, latency: latency)))
         } else {
