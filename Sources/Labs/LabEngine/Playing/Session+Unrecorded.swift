@@ -20,7 +20,8 @@ extension Session {
 
     /// Counts the changes that the step allows as changes of the scenario.
     package mutating func fixAllowedChanges() {
-        state.shell.scenario?.fixed = step.fixed + step.allowed
+        let fixed = step.fixed + step.allowed
+        state.shell.scenario?.fixed = fixed
         state.shell.scenario?.allowed = []
     }
 
