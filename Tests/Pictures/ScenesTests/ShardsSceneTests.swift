@@ -56,7 +56,7 @@ import Testing
             for (let n = 1; n < 30; n++) sh.splitAt("shop.orders", { n })
             """)
         let svg = RenderedScene(playground.scene(ShardsScene.self)).markup.source
-        let chunks = svg.matches(of: /-r" class="solid k\d" x="([\d.]+)"/).compactMap { Double($0.1) }
+        let chunks = svg.matches(of: /-r" class="\w+ k\d" x="([\d.]+)"/).compactMap { Double($0.1) }
         try #require(chunks.count == 31)
         #expect(try #require(chunks.max()) - #require(chunks.min()) < 40)
     }
