@@ -135,9 +135,9 @@ def scenes(program: Program, browser: Browser, album: Album) -> None:
         for number, (name, moment) in enumerate(SCENES.items(), start=1):
             if f"scene-{name}" not in album.wanted:
                 continue
-            person = browser.person(
-                site.address, f"Learner {number}", device_scale_factor=1.5, **WINDOW
-            )
+            # Below an editor, a scene needs a taller window.
+            window = WINDOW | {"height": 960} if name == "scalers" else WINDOW
+            person = browser.person(site.address, f"Learner {number}", device_scale_factor=1.5, **window)
             show(person, moment)
             scene = person.page.locator(f"#scene > [data-scene={name}]")
             album.save(f"scene-{name}", scene.screenshot(), margin=16)

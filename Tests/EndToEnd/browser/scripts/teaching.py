@@ -167,7 +167,7 @@ def exam(program: Program, browser: Browser, album: Album) -> None:
 
         instructor.open(f"{CLASS}/gradebook")
         instructor.open(instructor.page.locator('a[href*="/grades/exams/"]').first.get_attribute("href"))
-        album.save_page("grade", instructor)
+        album.save_page("grade", instructor, 'main form:has(button:text("Set grade"))')
 
         instructor.open(f"{CLASS}/verify")
         follow(instructor, "Verify now")
