@@ -101,7 +101,8 @@ def out_of_view(person: Person) -> list[str]:
     if (editor := page.locator(".editor:visible")).count():
         # A drawing or a result scrolls in the space below the verdict.
         parts["the scene"] = page.locator(":is(.result-body, #scene):visible").last
-        parts |= {"the code": editor.locator(".editor-form"), "the verdict": editor.locator(".verdict")}
+        verdict = page.locator("#caption") if page.locator("#trials .on").count() else editor.locator(".verdict")
+        parts |= {"the code": editor.locator(".editor-form"), "the verdict": verdict}
     tasks = page.get_by_role("list", name="Tasks").get_by_role("listitem").all()
     parts |= {f"task {number}": task for number, task in enumerate(tasks, start=1)}
     hidden = [name for name, part in parts.items() if not part.count() or not person.sees(part)]
