@@ -43,7 +43,7 @@ ENDED_ATTEMPTS["0.13.0"] = ENDED_ATTEMPTS["0.12.0"] = {(f"Learner {letter}", "ba
 ENDED_ATTEMPTS["0.14.0"] = {
     ("Learner B", "garden/midterm-index"), ("Learner B", "garden/midterm-order"), ("Learner D", "garden/final-budget")}
 # Bundled labs that are not assigned, and so are closed by an exam that is still open.
-CLOSED_LABS = {"0.13.0": {"puzzles/one-index"}}
+CLOSED_LABS = {"0.11.0": {"puzzles/votes"}, "0.13.0": {"puzzles/one-index"}}
 # Exams that ended without an input. They have a grade of 0, but nothing to verify.
 EMPTY_EXAMS = {"0.11.0": {("Learner C", "dairy/exam")}, "0.12.0": {("Learner D", "bakery/exam")}}
 EMPTY_EXAMS["0.13.0"] = EMPTY_EXAMS["0.12.0"]

@@ -112,6 +112,9 @@ def test_the_commands_run_and_the_indexes_help(program, uri, collection, number)
 
     assert advice["indexes"]
     for index in advice["indexes"]:
+        # The shard key's index replaces one that is its prefix.
+        fields = list(index["key"])
+        hint = key["key"] if list(key["key"])[: len(fields)] == fields else index["key"]
         for trial in index["queries"]:
             find = finds[trial["query"] - 1]
-            assert examined(find, index["key"]) < examined(find, {"$natural": 1}) == trial["examinedWithout"]
+            assert examined(find, hint) < examined(find, {"$natural": 1}) == trial["examinedWithout"]
