@@ -21,7 +21,8 @@ extension Session {
             return
         }
         let hasFailed: Bool = effects.compactMap(\.failureText).contains {
-            RoutePlayer(entry: self).shownCommands[number: number]?.mayFail(with: $0) != true
+            guard let command = RoutePlayer(entry: self).shownCommands[number: number] else { return true }
+            return !command.mayFail(with: $0)
         }
         records[current].replies[number] = LineReply(
             input: journal.lines.count + 1, effects: effects, hasFailed: hasFailed)

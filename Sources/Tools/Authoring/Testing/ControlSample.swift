@@ -39,7 +39,8 @@ struct ControlSample {
         var generator = Generator(seed: start.identity.seed)
         let counts: [Int] = grid.block.controls.map(\.options.count)
         func drawn() -> Point { counts.map { Int(generator.next() % UInt64($0)) } }
-        vary(grid.solution, refinements: isWide ? 10 : grid.sliders.count > 1 ? 4 : 6)
+        let usualRefinements = grid.sliders.count > 1 ? 4 : 6
+        vary(grid.solution, refinements: isWide ? 10 : usualRefinements)
         if isWide { vary(drawn(), refinements: 6) }
         let size: Int = isWide ? 36 : 12
         for _ in 0..<(size * 8) where points.count < size { play(drawn()) }

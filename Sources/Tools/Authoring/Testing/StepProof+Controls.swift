@@ -86,7 +86,7 @@ extension StepProof {
                     extreme.passes && !extreme.costsMore(than: reference)
                     ? "The step passes with \(control.name) at its extreme of \(control.options[option].value), at no higher cost than the solution. Add a check, quantity or goal for what this setting costs."
                     : extreme.failure
-                let subject: String = sample.grid.settings(at: point).input.line()
+                let subject = sample.grid.settings(at: point).input.line()
                 results.append(result(.controls, subject, line: sample.grid.block.line, failure: failure))
             }
         }
