@@ -30,6 +30,8 @@ package struct Platform: Sendable {
     var files = FileStore()
     var hardware: Hardware
     var loads = LoadRegistry()
+    /// How often the rates and latencies of queries are updated. A longer step is faster, but misses short peaks.
+    package var queryStep: Micros = .seconds(1)
     var metrics = MetricStore()
     package var databases = DatabaseRegistry()
     var alerts = AlertRegistry()

@@ -41,6 +41,11 @@ package struct Sandbox: Sendable {
         get { cluster.copyBytesPerSecond }
         set { cluster.copyBytesPerSecond = newValue }
     }
+    /// See `Platform.queryStep`.
+    package var queryStep: Micros {
+        get { platform.queryStep }
+        set { platform.queryStep = newValue }
+    }
     /// See `Cluster.configurationParser`.
     package var configurationParser: ConfigurationParser? {
         get { cluster.configurationParser }

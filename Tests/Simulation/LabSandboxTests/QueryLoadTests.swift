@@ -65,6 +65,12 @@ private struct Shop {
         #expect(sandbox.violations == [])
     }
 
+    mutating func work(ofWaiting seconds: Double) throws -> Int {
+        let meter = WorkMeter(limit: .max)
+        try meter.measure { Result { try wait(seconds) } }.get()
+        return .max - meter.left
+    }
+
     mutating func figure(_ field: String, of query: Int = 0) throws -> Double {
         try call("load.queries").array?[query].document?[field]?.double ?? .nan
     }
@@ -175,6 +181,17 @@ private func expect(
         #expect(try shop.figure("docsExamined") == 200)
         try shop.run(["dropIndexes": "orders", "index": "parcel_1"])
         #expect(try shop.figure("throughput") == 0)
+    }
+
+    @Test(arguments: [1_000.0, 6_000])
+    func aLongerStepGivesTheSameResultWithLessWork(rate: Double) throws {
+        var fine = try Shop(Shop.track.setting("rate", .double(rate)))
+        var coarse = fine
+        coarse.sandbox.queryStep = .minutes(1)
+        let fineWork = try fine.work(ofWaiting: 600)
+        let coarseWork = try coarse.work(ofWaiting: 600)
+        for name in ["throughput", "p95Ms"] { expect(try coarse.figure(name), near: try fine.figure(name)) }
+        #expect(coarseWork < fineWork / 2)
     }
 
     @Test func anIndexEndsSaturation() throws {

@@ -54,7 +54,6 @@ package struct QueryFlow: Sendable {
 /// A load sends the same fraction of each of its queries: the largest for which, by Little's law, no more are in flight
 /// than it has clients. Using the backlog at the end of the step keeps the rates from oscillating.
 package struct QueryNetwork {
-    package static let step: Micros = .seconds(1)
     /// The formula for the wait has a pole at 1. Beyond this utilisation, only the backlog grows.
     private static let maxUtilisation = 0.95
 
@@ -70,11 +69,13 @@ package struct QueryNetwork {
     private var visits: [(slot: Int, service: Double)] = []
     private let errors: [CommandError?]
     private let minLatency: Double
+    private let step: Micros
     private var fractions: [Double]
     package private(set) var pressures: [QueryPressure]
 
     /// `clients` are by load, and `stations` by shard slot.
-    package init(_ streams: [Stream], clients: [Double], on stations: [QueryStation], minLatency: Double) {
+    package init(_ streams: [Stream], clients: [Double], on stations: [QueryStation], minLatency: Double, step: Micros)
+    {
         for stream in streams {
             let first = visits.count
             visits += stream.visits
@@ -85,6 +86,7 @@ package struct QueryNetwork {
         self.stations = stations.map { ($0.cores, $0.roundTrip, $0.backlog, $0.batches, $0.maintenance) }
         pressures = stations.map { _ in QueryPressure() }
         self.minLatency = minLatency
+        self.step = step
         fractions = clients.map { _ in 1 }
         guard !fits(fractions) else { return }
         // Loads that share a shard slow down together, each according to its clients. Then each takes what is left.
@@ -187,7 +189,7 @@ package struct QueryNetwork {
             pressures[slot] = QueryPressure(
                 share: moment.first / cores, waitChance: Queueing.erlangC(servers: station.cores, offeredLoad: offered),
                 waitIfBusy: residual / (cores - offered),
-                backlog: max(0, station.backlog + (total - 1) * Self.step.inSeconds))
+                backlog: max(0, station.backlog + (total - 1) * step.inSeconds))
         }
         return clients.indices.allSatisfy { demand(of: $0) * trial[$0] <= clients[$0] }
     }

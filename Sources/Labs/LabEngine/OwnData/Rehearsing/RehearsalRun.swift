@@ -20,6 +20,7 @@ final class RehearsalRun {
     private static let tooFewSplitPoints: Int64 = 4_952_606
     /// Long enough for the latency of a load to settle.
     private static let settling: Micros = .minutes(2)
+    private static let queryStepsPerObservation: Micros = 20
 
     /// The weighted collection on the first shard, with its indexes and under its load.
     static func sandbox(for plan: RehearsalPlan) throws(CommandError) -> Sandbox {
@@ -56,6 +57,7 @@ final class RehearsalRun {
 
     func play() throws(CommandError) -> Rehearsal.Outcome {
         var sandbox = start
+        sandbox.queryStep = max(sandbox.queryStep, interval / Self.queryStepsPerObservation)
         try admin(["balancerStop": 1], on: &sandbox)
         try admin(["shardCollection": .string(plan.file.namespace), "key": .document(plan.key)], on: &sandbox)
         observe(sandbox)
@@ -68,7 +70,7 @@ final class RehearsalRun {
         }
         let end = max(balancerStart, sandbox.cluster.migrations.history.last?.end ?? 0)
         outcome.seconds = (end - start.now).inSeconds
-        try sandbox.wait(Self.settling)
+        try sandbox.wait(max(Self.settling, interval))
         try measureResult(in: sandbox)
         observer(outcome.method, outcome.seconds, sandbox, true)
         return outcome

@@ -8,7 +8,7 @@ extension QueryStation {
 
 extension QueryNetwork {
     /// - Parameter stations: By shard slot.
-    init(_ loads: [Load], on stations: [QueryStation]) {
+    init(_ loads: [Load], on stations: [QueryStation], step: Micros) {
         var streams: [Stream] = []
         for (load, entry) in loads.enumerated() {
             for (index, query) in entry.queries.enumerated() where query.offeredRate > 0 {
@@ -26,6 +26,6 @@ extension QueryNetwork {
             }
         }
         let clients = loads.map { Double($0.specification.clients) }
-        self.init(streams, clients: clients, on: stations, minLatency: CommandCosts.roundTrip.inSeconds)
+        self.init(streams, clients: clients, on: stations, minLatency: CommandCosts.roundTrip.inSeconds, step: step)
     }
 }

@@ -18,7 +18,7 @@ struct QueryState: Sendable {
 extension Platform {
     mutating func stepQueries(_ cluster: inout Cluster) {
         loads.queries.isScheduled = false
-        for index in loads.queues.indices { loads.queues[index].measureBatches(over: QueryNetwork.step) }
+        for index in loads.queues.indices { loads.queues[index].measureBatches(over: queryStep) }
         updateQueries(&cluster, reroutesNewest: now % MetricStore.interval == 0)
     }
 
@@ -53,7 +53,7 @@ extension Platform {
         }
         for index in loads.queues.indices where !runsQueries { loads.queues[index].resetBatchShare() }
         let stations = active.isEmpty ? [] : stations(in: cluster)
-        let network = QueryNetwork(active.map { loads.loads[$0] }, on: stations)
+        let network = QueryNetwork(active.map { loads.loads[$0] }, on: stations, step: queryStep)
         for (place, index) in active.enumerated() {
             for query in loads.loads[index].queries.indices {
                 loads.loads[index].queries[query].flow = network.flow(ofQuery: query, load: place)
@@ -70,7 +70,7 @@ extension Platform {
         WorkMeter.spend(20 * active.count + 4 * stations.count)
         guard !active.isEmpty, !loads.queries.isScheduled else { return }
         loads.queries.isScheduled = true
-        queue.schedule(.queryStep, at: (now / QueryNetwork.step + 1) * QueryNetwork.step)
+        queue.schedule(.queryStep, at: (now / queryStep + 1) * queryStep)
     }
 
     /// Why no query can reach a shard, whichever collection it reads.
