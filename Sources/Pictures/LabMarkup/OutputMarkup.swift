@@ -96,8 +96,9 @@ package struct OutputMarkup {
     /// Whether a text is a printed value or contains one, as opposed to sentences.
     private static func isValue(_ text: String) -> Bool {
         if ["true", "false", "null"].contains(text) || Double(text) != nil { return true }
-        return text.utf8.split(separator: UInt8(ascii: "\n"), maxSplits: 2).contains {
-            $0.first == UInt8(ascii: "{") || $0.first == UInt8(ascii: "[")
+        return text.utf8.split(separator: UInt8(ascii: "\n"), maxSplits: 2).contains { line in
+            let isCheckbox = line.dropFirst(2).starts(with: "] ".utf8)
+            return line.first == UInt8(ascii: "{") || (line.first == UInt8(ascii: "[") && !isCheckbox)
         }
     }
 

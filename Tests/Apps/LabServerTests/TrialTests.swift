@@ -198,7 +198,7 @@ struct TrialTests {
     func lines() async throws {
         let site = try Site(text: Self.lab())
         let typed = try await site.post(Self.path, ["do": "line", "line": Self.starter + "; tryAll(save)", "n": "0"])
-        #expect(typed.body.replacing(/<[^>]*>/, with: "").contains("[x] 1. Once: Copies: 1 (goal: at most 1)."))
+        #expect(typed.body.contains("<pre class=\"output\" translate=\"no\">[x] 1. Once: Copies: 1 (goal: at most 1)."))
         let scene = try await site.post(Self.path, ["do": "line", "line": ":scene 2", "n": "1"])
         #expect(scene.body.contains("role=\"status\">[ ] 2. &lt;Twice&gt;: It is stored again."))
     }
