@@ -207,7 +207,7 @@ let package = Package(
         classes.module("Storage", ["LabEngine", "SQLDatabase", "SystemIO", "CSQLite", grdb, sqlite]),
         classes.module("Classroom", ["Storage", "LabLibrary", "LTI"], optimisation: .off),
         classes.module("LTI", ["Hashing", "SystemIO", "COpenSSL", "CCurl"], optimisation: .off),
-        classes.module("Grading", ["Classroom"], optimisation: .off),
+        classes.module("Grading", ["Classroom"]),
         classes.tests("SQLDatabaseTests", ["SQLDatabase"]),
         classes.tests("StorageTests", ["Storage", "StoreTestSupport", grdb]),
         classes.tests("ClassroomTests", ["Classroom", "StoreTestSupport", grdb]),
