@@ -80,7 +80,9 @@ def act(person: Person, look) -> None:
                 press(card.locator(selector))
     if current(person) == name and card.locator(".editor-link").count() and card.get_attribute("data-done") is None:
         press(person.page.locator("[value=code]:visible"))
-        assert person.sees(person.page.locator(".verdict:visible")), f"The verdict of {name} is not in view."
+        has_failed_trial = person.page.locator("#trials [data-mark=failed]").count()
+        verdict = person.page.locator("#caption .graded" if has_failed_trial else ".verdict:visible")
+        assert person.sees(verdict), f"The verdict of {name} is not in view."
     # An action may add a part to the scene or remove it. That of a task is still to come.
     is_open_task = card.get_attribute("data-kind") == "task" and card.get_attribute("data-done") is None
     look(hidden_parts(person, card) + ([] if is_open_task else sorted(missing & missing_from_scene(person, card))))
