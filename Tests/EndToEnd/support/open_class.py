@@ -34,7 +34,8 @@ def open_class(folder: Path, arguments: list[object], environment: Mapping[str, 
     if store.startswith("env:"):
         store = environment[store.removeprefix("env:")]
     if store.startswith("postgres"):
-        query(store, script, environment)
+        # The URL's first host may be a standby.
+        query(store, script, {**environment, "PGTARGETSESSIONATTRS": "read-write"})
         return
     default = Path(environment.get("XDG_DATA_HOME", folder / ".local/share")) / "shardlab"
     file = folder / options.get("--data-dir", default) / "progress.sqlite"
