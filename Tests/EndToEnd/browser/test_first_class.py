@@ -162,7 +162,7 @@ def test_exercises_in_the_guide_the_demo_and_the_results(browser, shared_site, s
     staff.press("Reveal answers")
     screenshot(staff, "class-results")
     result = staff.page.locator(".result-rows > li", has_text="Large paid orders").inner_text()
-    assert "1 wrong" in result
+    assert "2 wrong" in result, "An exercise counts first tries."
     assert "counts too" in result
 
     follow(staff, "Dashboard")
