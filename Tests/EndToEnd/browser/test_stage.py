@@ -51,7 +51,9 @@ def test_events(learner):
     slider = person.page.get_by_role("slider", name="Time")
     slider.wait_for()
     wait_for_state(person, "now")
-    end = person.page.locator("#scene").text_content()
+    labels = person.page.locator("#scene text")
+    end = labels.all_text_contents()
+    assert "2 M docs" in end
     slider.press("Home")
     assert person.page.locator("#clock").inner_text() == "0:00:00", "Home does not go to the start of the wait."
     captions = []
@@ -60,7 +62,7 @@ def test_events(learner):
         captions.append(person.page.locator("#caption").inner_text())
     assert any("because" in caption for caption in captions), f"No event gives a reason: {captions}"
     slider.press("End")
-    assert person.page.locator("#scene").text_content() == end, "The playback does not end with the present."
+    assert labels.all_text_contents() == end, "The playback does not end with the present."
 
 
 @pytest.mark.slow
