@@ -10,10 +10,12 @@ from pathlib import Path
 def parent(pid: int) -> int | None:
     """None if the process has ended, even if its parent has not yet collected its exit code."""
     try:
-        state, parent_id = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[:2]
+        fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
     except OSError:
         return None
-    return None if state == "Z" else int(parent_id)
+    state, parent_id, threads = fields[0], int(fields[1]), int(fields[17])
+    # The state is that of the main thread. Ports stay bound until the last thread has exited.
+    return None if state == "Z" and threads <= 1 else parent_id
 
 
 def is_running(pid: int) -> bool:
