@@ -166,7 +166,8 @@ db.others.insertOne({{ _id: 0 }})
 """
     script = ""
     for number, (answer, writes) in enumerate(exercises, 1):
-        lab += f'\n```exercise "Write {number}"\n```\n\n```exercise answer\n{code(answer)}\n```\n'
+        lab += f'\n```exercise hardcoded="MongoDB gets no copies of the documents." "Write {number}"\n```\n'
+        lab += f"\n```exercise answer\n{code(answer)}\n```\n"
         script += "".join(f":code {number} {code(write)}\n" for write in writes)
     (program.folder / name).write_text(lab)
     result = program.run("run", name, "--script", "-", "--json", input=script)
