@@ -166,8 +166,12 @@ struct AttemptLimitTests {
         let grade = try lab.fullGrade
         let home = try await lab.home
         let shown = home.firstMatch(of: /(?:✓|Grade(?: so far)?:) (\d+) of 10/).flatMap { Double($0.1) }
-        // The home page is closed while the clock of an exam runs.
-        if !home.isEmpty { try #require((shown ?? 0) == grade?.points ?? 0, comment) }
+        if try lab.rules?.isExam == true {
+            // An exam shows no points before its release.
+            try #require(shown == nil, comment)
+        } else {
+            try #require((shown ?? 0) == grade?.points ?? 0, comment)
+        }
 
         let page = try await lab.get(query)
         guard page.status == 200, let number = page.body.firstMatch(of: /data-attempt="(\d+)"/)?.1 else { return }

@@ -66,7 +66,11 @@ extension RandomTerm {
                 ]
                 for (page, headers, expected) in pages {
                     var answer = try await site.get(page, headers: headers)
-                    if let exam = answer.headers[.location] { answer = try await site.get(exam, headers: headers) }
+                    if let exam = answer.headers[.location] {
+                        // The exam of another class closes the lab while it is open.
+                        if exam.hasPrefix("/exams/\(classes[1 - term].id)/") { continue }
+                        answer = try await site.get(exam, headers: headers)
+                    }
                     // An exam shows no grade while its clock runs.
                     if answer.body.contains("Work on the parts") { continue }
                     let shown = answer.text(after: "id=\"grade\"><b>")?.lowercased()
