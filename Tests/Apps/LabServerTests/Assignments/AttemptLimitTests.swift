@@ -166,8 +166,9 @@ struct AttemptLimitTests {
         let grade = try lab.fullGrade
         let home = try await lab.home
         let shown = home.firstMatch(of: /(?:✓|Grade(?: so far)?:) (\d+) of 10/).flatMap { Double($0.1) }
-        if try lab.rules?.isExam == true {
-            // An exam shows no points before its release.
+        let schedule = try lab.managed.schedule
+        if let exam = try lab.rules?.exam, schedule.examStarts.values.contains(where: { $0[exam] != nil }) {
+            // An exam shows no points from its start until its release.
             try #require(shown == nil, comment)
         } else {
             try #require((shown ?? 0) == grade?.points ?? 0, comment)

@@ -60,17 +60,14 @@ extension RandomTerm {
                     let score = grades.scores(now: WallTime.now())[id]?[Self.lab]
                     try #require(score?.points == grade && score?.maxPoints == model.maximum(in: term), comment)
                 }
-                let pages = [
-                    ("\(path)/\(lab)", staff, wanted),
-                    ("/labs/\(Self.lab)/assignment?class=\(labClass.id)", member.headers, released),
-                ]
+                // The lab's own page does not reveal that it is part of an exam that the learner has not started.
+                let ownPage =
+                    model.terms[term].rules.isExam
+                    ? "/exams/\(labClass.id)/1" : "/labs/\(Self.lab)/assignment?class=\(labClass.id)"
+                let pages = [("\(path)/\(lab)", staff, wanted), (ownPage, member.headers, released)]
                 for (page, headers, expected) in pages {
                     var answer = try await site.get(page, headers: headers)
-                    if let exam = answer.headers[.location] {
-                        // The exam of another class closes the lab while it is open.
-                        if exam.hasPrefix("/exams/\(classes[1 - term].id)/") { continue }
-                        answer = try await site.get(exam, headers: headers)
-                    }
+                    if let exam = answer.headers[.location] { answer = try await site.get(exam, headers: headers) }
                     // An exam shows no grade while its clock runs.
                     if answer.body.contains("Work on the parts") { continue }
                     let shown = answer.text(after: "id=\"grade\"><b>")?.lowercased()
